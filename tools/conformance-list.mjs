@@ -8,12 +8,13 @@
  * `npm run conformance-list -- --update` writes the list anew: reasons that stand there stay, a new case gets the
  * runner's own first line about it. Read what it wrote before you commit it.
  */
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ROOT } from './setup.mjs';
 
 const DATA = join(ROOT, '..', 'shared', 'conformance');
+const BUNDLE = join(ROOT, 'node_modules', '.cache', 'conformance');
 const LIST = join(ROOT, 'tools', 'known-failures.txt');
 
 /** Each suite by its name in the list: the runner's kind of data, and the folder that holds it. */
@@ -49,11 +50,10 @@ function writeList(failing) {
 
 /** Runs one suite; the runner prints `FAIL PATH` for each failing file and ends with `N passed, M failed`. */
 function runSuite({ name, kind, path }) {
-  const { stdout, stderr, status } = spawnSync('npm', ['run', '--silent', 'conformance', '--', kind, path], {
+  const { stdout, stderr, status } = spawnSync(process.execPath, [join(BUNDLE, 'conformance.mjs'), kind, path], {
     cwd: ROOT,
     encoding: 'utf8',
     maxBuffer: 1 << 28,
-    shell: process.platform === 'win32',
   });
   const last = stdout.trimEnd().split('\n').at(-1) ?? '';
   const counts = /^(\d+) passed, (\d+) failed$/.exec(last);
@@ -66,6 +66,7 @@ function runSuite({ name, kind, path }) {
   return { passed: Number(counts[1]), failing };
 }
 
+execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', BUNDLE, 'conformance'], { cwd: ROOT });
 const known = knownFailures();
 const failing = new Map();
 let problems = 0;

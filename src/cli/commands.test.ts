@@ -1,10 +1,10 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 
 import { readArguments } from '#cli/chaos/arguments.ts';
 
@@ -14,10 +14,14 @@ vi.setConfig({ testTimeout: PATIENCE });
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'commands-'));
+beforeAll(() => {
+  const commands = ['scenario', 'decided', 'chaos', 'chaos/seed-worker'];
+  execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', folder, ...commands], { cwd: ROOT });
+});
 afterAll(() => rmSync(folder, { recursive: true }));
 
 function run(command: string, ...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['--import', 'tsx', `src/cli/${command}.ts`, ...args], {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [join(folder, `${command}.mjs`), ...args], {
     cwd: ROOT,
     encoding: 'utf8',
     timeout: PATIENCE,

@@ -6,6 +6,7 @@
  * where nothing has to be built: only in the first two cases it says where the package comes from. `--now` builds in
  * any case.
  */
+import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '../setup.mjs';
@@ -19,17 +20,5 @@ if (process.env['npm_package_resolved'] !== undefined || process.argv.includes('
   }
   const { build } = await import('vite');
   await build({ root: ROOT, logLevel: 'warn' });
-  await build({
-    root: ROOT,
-    configFile: false,
-    publicDir: false,
-    logLevel: 'warn',
-    ssr: { noExternal: true },
-    build: {
-      ssr: 'src/cli/etcd-playground.ts',
-      outDir: 'dist-node',
-      target: 'node20',
-      rolldownOptions: { output: { entryFileNames: 'etcd-playground.mjs' } },
-    },
-  });
+  execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', 'dist-node', 'etcd-playground'], { cwd: ROOT, stdio: 'inherit' });
 }

@@ -5,6 +5,7 @@
 
 import { fork, type ChildProcess } from 'node:child_process';
 import { availableParallelism } from 'node:os';
+import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import type { ChaosArguments } from '#cli/chaos/arguments.ts';
@@ -21,7 +22,8 @@ export async function runSeeds(args: ChaosArguments, report: (seed: SeedReport) 
     for (let seed = args.first; seed <= args.last; seed++) if (!report(runSeed(args, seed))) return;
     return;
   }
-  const entry = fileURLToPath(new URL('./seed-worker.ts', import.meta.url));
+  // A source beside the source, a bundle beside the bundle.
+  const entry = fileURLToPath(new URL(`./seed-worker${extname(import.meta.url)}`, import.meta.url));
   const children = Array.from({ length: jobs }, () => fork(entry, { serialization: 'advanced' }));
   try {
     await deal(children, args, report);

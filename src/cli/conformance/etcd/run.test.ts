@@ -1,40 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { canonical } from '#cli/conformance/etcd/canon.ts';
-import { difference, runGatewayConformance } from '#cli/conformance/etcd/gateway.ts';
+import { difference } from '#cli/conformance/etcd/gateway.ts';
 import { mismatch, substitute, type Bindings } from '#cli/conformance/etcd/placeholders.ts';
-import { replayTranscript, runEtcdConformance } from '#cli/conformance/etcd/run.ts';
-
-const RECORDED = '../shared/conformance/etcd';
-const SUITES = [
-  ['etcd', 'transcripts', runEtcdConformance],
-  ['gateway', 'random', runGatewayConformance],
-  ['etcd-3.5', '3.5.16/transcripts', runEtcdConformance],
-  ['gateway-3.5', '3.5.16/random', runGatewayConformance],
-] as const;
-
-/** Files of one suite on the list of known failures. */
-const knownFailures = (suite: string): readonly string[] =>
-  readFileSync('tools/known-failures.txt', 'utf8')
-    .split('\n')
-    .map((line) => line.split(/\s+/))
-    .filter(([first]) => first === suite)
-    .map(([, file = '']) => file);
-
-const failing = (run: typeof runEtcdConformance, path: string): readonly string[] => {
-  const names: string[] = [];
-  run([path], (line) => {
-    if (line.startsWith('FAIL ')) names.push(basename(line.slice(5)));
-  });
-  return names;
-};
-
-describe('recorded sessions of real etcd', () => {
-  it.runIf(existsSync(RECORDED)).each(SUITES)('fail exactly where the list says so: %s', (name, folder, run) => {
-    expect(failing(run, `${RECORDED}/${folder}`)).toEqual(knownFailures(name));
-  });
-});
+import { replayTranscript } from '#cli/conformance/etcd/run.ts';
 
 describe('a replayed session', () => {
   it('passes when all is as recorded, whoever wrote it', () => {

@@ -1,0 +1,25 @@
+/**
+ * Bundles commands of `src/cli` with all that they need: for the package, and for tests that start them often, since
+ * a start from the sources takes two seconds. `node tools/package/bundle-commands.mjs FOLDER NAME…` writes
+ * FOLDER/NAME.mjs.
+ */
+import { build } from 'vite';
+import { ROOT } from '../setup.mjs';
+
+const [outDir, ...names] = process.argv.slice(2);
+await build({
+  root: ROOT,
+  configFile: false,
+  publicDir: false,
+  logLevel: 'error',
+  ssr: { noExternal: true },
+  build: {
+    ssr: true,
+    outDir,
+    target: 'node20',
+    rolldownOptions: {
+      input: names.map((name) => `src/cli/${name}.ts`),
+      output: { entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' },
+    },
+  },
+});
