@@ -11,6 +11,8 @@ import { LongestFirst } from './tools/testing/test-order.ts';
 const TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx', 'tools/**/*.test.ts'];
 /** They replace modules of the engine for themselves, and so need modules of their own. */
 const REPLACING = ['src/host/past/older-engine.test.ts', 'src/host/share/released.test.ts'];
+/** They talk to real programs over real sockets, by the clock on the wall: `npm test` gives them priority. */
+const SOCKETS = ['src/server/**/*.test.ts', 'src/cli/{playground,differential}/*.test.ts', 'src/cli/conformance/**/ports*.test.ts'];
 /**
  * Node loads the source by itself, and vitest only the tests. In modules that vitest loads each use of an import is a
  * call of a getter, which makes the engine a fifth slower.
@@ -19,6 +21,12 @@ const LOADED_BY_NODE = {
   execArgv: ['--import', '@oxc-node/core/register'],
   server: { deps: { external: [/\/src\/.*(?<!\.test)\.ts$/] } },
 };
+
+/**
+ * What a worker begins with is one file, since each further one is found only when that has come. But Chromium keeps
+ * compiled only what a worker imports: that of a member, which is started often and keeps nobody waiting, imports all.
+ */
+const WORKER_START = { name: 'member', tags: ['$initial' as const], test: (id: string) => !id.endsWith('/node-worker.ts') };
 
 /**
  * The page is static files under any path: `base` is relative, nothing is fetched from elsewhere, and no isolation
@@ -30,8 +38,7 @@ export default defineConfig({
   worker: {
     format: 'es',
     plugins: () => [asciiScripts()],
-    // What a worker begins with is one file, since each further one is found only when that has come.
-    rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'begin', tags: ['$initial'] }] } } },
+    rolldownOptions: { output: { codeSplitting: { groups: [WORKER_START] } } },
   },
   build: {
     rolldownOptions: { input: ['index.html', REAL_PAGE] },
@@ -48,7 +55,8 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     // The engine's modules keep no state: loading them anew for each file took most of the time of most files.
     projects: [
-      { extends: true, test: { name: 'unit', include: TESTS, exclude: REPLACING, isolate: false, ...LOADED_BY_NODE } },
+      { extends: true, test: { name: 'unit', include: TESTS, exclude: [...REPLACING, ...SOCKETS], isolate: false, ...LOADED_BY_NODE } },
+      { extends: true, test: { name: 'sockets', include: SOCKETS, isolate: false, ...LOADED_BY_NODE } },
       { extends: true, test: { name: 'replacing', include: REPLACING } },
     ],
     // Against what hangs, also on a machine that does twenty things at once: no test is about its own time.

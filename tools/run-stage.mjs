@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createWriteStream, existsSync, readFileSync, rmSync } from 'node:fs';
+import { getPriority, setPriority } from 'node:os';
 import { join } from 'node:path';
 import { ensureEtcd, ensureTestBrowser, ROOT } from './setup.mjs';
 import { endOfLog, failureText } from './stage-reports.mjs';
@@ -13,6 +14,8 @@ import { endOfLog, failureText } from './stage-reports.mjs';
 const SILENT_MINUTES = 16;
 /** What a script has to end by itself. */
 const GRACE_SECONDS = 10;
+/** As `nice` counts: a third of the share of another process. */
+const BACKGROUND_PRIORITY = 5;
 
 const running = new Set();
 let isEnding = false;
@@ -48,7 +51,7 @@ export async function endAll() {
 }
 
 /** Runs an npm script. @returns {Promise<string | undefined>} what went wrong */
-function run([script, ...args], { env, log, onOutput }) {
+function run([script, ...args], { env, log, onOutput, background }) {
   return new Promise((resolve) => {
     const npm = process.platform === 'win32' ? 'npm.cmd' : 'npm';
     const child = spawn(npm, ['run', '--silent', script, '--', ...args], {
@@ -59,6 +62,7 @@ function run([script, ...args], { env, log, onOutput }) {
       detached: process.platform !== 'win32',
     });
     running.add(child);
+    if (background === true && child.pid !== undefined) setPriority(child.pid, Math.max(getPriority(), BACKGROUND_PRIORITY));
     let hangs = false;
     const giveUp = () => {
       hangs = true;
@@ -113,7 +117,7 @@ export async function runStage(stage, onOutput) {
   try {
     if (stage.needsEtcd === true) ensureEtcd();
     const env = stage.needsBrowser === true ? { ...stage.env, CHROMIUM_PATH: await ensureTestBrowser() } : stage.env;
-    for (const step of stage.steps) problem ??= await run(step, { env, log, onOutput });
+    for (const step of stage.steps) problem ??= await run(step, { env, log, onOutput, background: stage.background });
   } catch (error) {
     problem = error instanceof Error ? error.message : String(error);
   }

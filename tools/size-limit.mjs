@@ -15,7 +15,6 @@ const html = existsSync(INDEX) ? readFileSync(INDEX, 'utf8') : '';
 const entry = [...html.matchAll(/(?:src|href)="\.\/(assets\/[^"]+\.js)"/g)].map((match) => join(DIST, match[1]));
 const scripts = existsSync(join(DIST, 'assets')) ? readdirSync(join(DIST, 'assets')).filter((name) => name.endsWith('.js')) : [];
 const workers = scripts.filter((name) => /-worker-/.test(name)).map((name) => join(DIST, 'assets', name));
-const ofCluster = workers.filter((path) => /(?:conductor|node)-worker-/.test(path));
 /** A script and what it imports, at once or later. */
 function withImports(path, found = new Set()) {
   if (found.has(path) || !existsSync(path)) return found;
@@ -24,9 +23,9 @@ function withImports(path, found = new Set()) {
     withImports(join(DIST, 'assets', name), found);
   return found;
 }
-const later = [...withImports(ofCluster.find((path) => path.includes('conductor-worker')) ?? '')].filter(
-  (path) => !ofCluster.includes(path),
-);
+const workerOf = (name) => workers.find((path) => path.includes(`${name}-worker-`)) ?? '';
+const [conductor, ...later] = withImports(workerOf('conductor'));
+const ofCluster = conductor === undefined ? [] : [conductor, ...withImports(workerOf('node'))];
 const others = workers.filter((path) => !ofCluster.includes(path));
 
 export default [

@@ -4,7 +4,8 @@
  *
  * - `report`: how its tests are counted, one by one (`stage-reports.mjs`); without it, the stage counts as one.
  * - `needsEtcd`: tests of it use a real etcd and its clients, which Debian has.
- * - `alone`: it keeps all processors busy by itself, and needs what came before it. Others run two at a time.
+ * - `background`: it only computes, and needs no other stage. These run one after the other at a lower priority, beside
+ *   the others, which run in their order too and spend much of their time waiting for a cluster.
  * - `missing`: says what it would need and this machine lacks; then it is skipped, and counts as nothing.
  */
 import { spawnSync } from 'node:child_process';
@@ -23,7 +24,17 @@ function browserStage(name, args = []) {
     env: { PLAYWRIGHT_JSON_OUTPUT_NAME: join(ROOT, file) },
     needsBrowser: true,
     needsEtcd: true,
-    alone: true,
+  };
+}
+
+/** A stage of tests in Node, by their projects in `vite.config.ts`. */
+function vitestStage(name, projects) {
+  const file = `reports/${name}.json`;
+  const chosen = projects.map((project) => `--project=${project}`);
+  return {
+    name,
+    steps: [['unit', ...chosen, '--reporter=default', '--reporter=json', `--outputFile.json=${file}`]],
+    report: { file, read: vitestReport },
   };
 }
 
@@ -31,29 +42,24 @@ const recorded = join(ROOT, '..', 'shared', 'conformance');
 
 export const STAGES = [
   { name: 'build', steps: [['build'], ['size']] },
-  { name: 'lint', steps: [['lint']] },
-  { name: 'format', steps: [['format:check']] },
-  { name: 'types and layers', steps: [['typecheck']] },
-  { name: 'dead code', steps: [['dead-code']] },
-  { name: 'lock file', steps: [['lock', '--check']] },
+  { name: 'lint', steps: [['lint']], background: true },
+  { name: 'format', steps: [['format:check']], background: true },
+  { name: 'types and layers', steps: [['typecheck']], background: true },
+  { name: 'dead code', steps: [['dead-code']], background: true },
+  { name: 'lock file', steps: [['lock', '--check']], background: true },
   {
     name: 'conformance list',
     steps: [['conformance-list']],
+    background: true,
     missing: () => (existsSync(recorded) ? undefined : 'what real etcd answered is not recorded on this machine (../shared/conformance)'),
   },
-  {
-    name: 'unit',
-    needsEtcd: true,
-    steps: [['unit', '--reporter=default', '--reporter=json', '--outputFile.json=reports/unit.json']],
-    report: { file: 'reports/unit.json', read: vitestReport },
-    alone: true,
-  },
+  { ...vitestStage('unit', ['unit', 'replacing']), background: true },
   {
     name: 'package',
     steps: [['try-package']],
-    alone: true,
     missing: () => (spawnSync('git', ['--version']).status === 0 ? undefined : 'git is not installed'),
   },
-  browserStage('browser'),
+  { ...vitestStage('sockets', ['sockets']), needsEtcd: true },
   browserStage('engines', ['--config', 'e2e/engines/playwright.config.ts']),
+  browserStage('browser'),
 ];

@@ -13,9 +13,6 @@ import { endAll, runStage } from './run-stage.mjs';
 import { ensureDependencies, ROOT } from './setup.mjs';
 import { STAGES } from './stages.mjs';
 
-/** How many stages run at a time that do not keep all processors busy by themselves. */
-const SIDE_BY_SIDE = 2;
-
 function fail(message) {
   console.error(message);
   process.exit(1);
@@ -94,14 +91,13 @@ for (const signal of ['SIGINT', 'SIGTERM']) {
 /** They come while the first stages run. */
 const packages = ensurePackages(stages);
 
-const running = new Set();
-for (const stage of stages) {
-  while (running.size >= (stage.alone === true ? 1 : SIDE_BY_SIDE)) await Promise.race(running);
-  const run = verify(stage).finally(() => running.delete(run));
-  running.add(run);
-  if (stage.alone === true) await run;
+async function inOrder(some) {
+  for (const stage of some) await verify(stage);
 }
-await Promise.all(running);
+await Promise.all([
+  inOrder(stages.filter((stage) => stage.background === true)),
+  inOrder(stages.filter((stage) => stage.background !== true)),
+]);
 
 process.exitCode = total.failed > 0 ? 1 : 0;
 console.log(`${total.passed} passed, ${total.failed} failed`);
