@@ -2,6 +2,8 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
 import { HARNESS_PORT, HARNESS_URL } from './e2e/support/ask-harness.ts';
+import { COMMANDS } from './e2e/support/served-page.ts';
+import { CHROMIUM_FLAGS, SAME_PICTURES } from './src/cli/measure/chromium-flags.ts';
 
 /** `npm test` names the browser that it found or fetched; alone, Playwright takes the system's Chromium or its own. */
 const executablePath = [process.env['CHROMIUM_PATH'], '/usr/bin/chromium-headless-shell', '/usr/bin/chromium'].find(
@@ -54,16 +56,10 @@ export default defineConfig({
       ...(executablePath === undefined ? {} : { executablePath }),
       env: { ...process.env, FONTCONFIG_FILE: FONTS },
       args: [
-        '--no-sandbox',
-        '--disable-gpu',
-        '--disable-quic',
-        '--no-first-run',
-        '--disable-background-networking',
-        '--disable-component-update',
-        '--disable-sync',
-        // Raster in one thread and in whole tiles: screenshots come out the same.
-        '--disable-partial-raster',
-        '--num-raster-threads=1',
+        ...CHROMIUM_FLAGS,
+        ...SAME_PICTURES,
+        // A test ends before most of what would be optimized pays for it; what runs long is still optimized.
+        '--js-flags=--invocation-count-for-maglev=5000 --invocation-count-for-turbofan=50000',
       ],
     },
   },
@@ -71,7 +67,7 @@ export default defineConfig({
   webServer: [
     {
       name: 'site',
-      command: `node tools/serve-site.mjs --port ${PORT}`,
+      command: `node tools/package/bundle-commands.mjs ${COMMANDS} etcd-playground && node tools/serve-site.mjs --port ${PORT}`,
       url: `http://127.0.0.1:${PORT}/etcd-playground/`,
       timeout: 180_000,
     },

@@ -6,6 +6,7 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
+import { CHROMIUM_FLAGS, SAME_PICTURES } from '#cli/measure/chromium-flags.ts';
 import { serveSite } from './serve-site.mjs';
 import { ensureBrowser, ROOT } from './setup.mjs';
 
@@ -52,14 +53,7 @@ if (!existsSync(join(ROOT, 'dist', 'index.html'))) {
 const server = await serveSite({ dir: join(ROOT, 'dist'), base: BASE, port: 0 });
 const browser = await chromium.launch({
   executablePath: await ensureBrowser(),
-  args: [
-    '--no-sandbox',
-    '--disable-gpu',
-    '--no-first-run',
-    '--disable-background-networking',
-    '--disable-partial-raster',
-    '--num-raster-threads=1',
-  ],
+  args: [...CHROMIUM_FLAGS, ...SAME_PICTURES],
 });
 try {
   const page = await browser.newPage({

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, firefox, webkit, type BrowserType } from '@playwright/test';
+import { CHROMIUM_FLAGS } from '#cli/measure/chromium-flags.ts';
 import { ensureEngine } from '../../tools/engines.mjs';
 import { ensureBrowser } from '../../tools/setup.mjs';
 import { openFirefox } from './firefox.ts';
@@ -31,19 +32,10 @@ const byPlaywright =
     };
   };
 
-const CHROMIUM = [
-  '--no-sandbox',
-  '--disable-gpu',
-  '--no-first-run',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-];
-
 export const ENGINES: readonly Engine[] = [
   {
     name: 'Chromium',
-    find: async () => byPlaywright(chromium, { executablePath: await ensureBrowser(), args: CHROMIUM }),
+    find: async () => byPlaywright(chromium, { executablePath: await ensureBrowser(), args: CHROMIUM_FLAGS }),
   },
   {
     name: 'Firefox',

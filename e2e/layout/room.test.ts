@@ -3,6 +3,7 @@ import type { Locator } from '@playwright/test';
 import { findings } from '../support/access.ts';
 import { findFaults } from '../support/geometry.ts';
 import { expect, test } from '../support/playground.ts';
+import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 /** The size of type as it stands on the screen, px. */
 const typeSize = (locator: Locator): Promise<number> =>
@@ -83,7 +84,7 @@ test("a presenter's clicker steps through an election, a change at a time", asyn
   expect(await playground.seconds()).toBeLessThan(there);
 });
 
-test('two on one page of a course have a cluster each, and leave it its wheel', async ({ page }) => {
+test('two on one page of a course have a cluster each, and leave it its wheel', FRESH_BROWSER, async ({ page }) => {
   await page.goto('./');
   const embed = `${new URL('./', page.url()).href}?embed`;
   const frame = `<iframe src="${embed}" width="800" height="520"></iframe>`;

@@ -3,6 +3,7 @@
  */
 import { findings } from '../support/access.ts';
 import { expect, Playground, test } from '../support/playground.ts';
+import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 test('a scenario is found by its name, opens just before what it shows, and says what that was', async ({ playground, page }) => {
   await playground.open();
@@ -30,26 +31,27 @@ test('a scenario is found by its name, opens just before what it shows, and says
   await expect(panel.getByRole('button', { name: 'Next: Two leaders' })).toBeEnabled({ timeout: 30_000 });
 });
 
-test('the link to a scenario opens the same on another page, and the help and the share dialog know of them', async ({
-  playground,
-  page,
-}) => {
-  await page.addInitScript(() => {
-    Object.defineProperty(navigator.clipboard, 'writeText', {
-      value: (text: string) => ((globalThis as { copied?: string }).copied = text),
+test(
+  'the link to a scenario opens the same on another page, and the help and the share dialog know of them',
+  FRESH_BROWSER,
+  async ({ playground, page }) => {
+    await page.addInitScript(() => {
+      Object.defineProperty(navigator.clipboard, 'writeText', {
+        value: (text: string) => ((globalThis as { copied?: string }).copied = text),
+      });
     });
-  });
-  await playground.open();
-  await page.getByRole('button', { name: 'Help' }).click();
-  await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
-  await page.getByRole('dialog', { name: 'Scenarios' }).getByRole('button', { name: 'Close' }).click();
-  await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
-  const scenario = page.getByRole('dialog', { name: 'Scenarios' }).getByRole('listitem', { name: 'A rule is broken' });
-  await scenario.getByRole('button', { name: 'Copy the link' }).click();
-  await expect(page.getByText('Copied.')).toBeVisible();
-  const link = (await page.evaluate(() => (globalThis as { copied?: string }).copied)) ?? '';
-  const other = new Playground(await page.context().newPage());
-  await other.page.goto(link);
-  await expect(other.headline).toHaveAccessibleName(/^Guarantee broken at /, { timeout: 60_000 });
-});
+    await playground.open();
+    await page.getByRole('button', { name: 'Help' }).click();
+    await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
+    await page.getByRole('dialog', { name: 'Scenarios' }).getByRole('button', { name: 'Close' }).click();
+    await page.getByRole('button', { name: 'Share' }).click();
+    await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
+    const scenario = page.getByRole('dialog', { name: 'Scenarios' }).getByRole('listitem', { name: 'A rule is broken' });
+    await scenario.getByRole('button', { name: 'Copy the link' }).click();
+    await expect(page.getByText('Copied.')).toBeVisible();
+    const link = (await page.evaluate(() => (globalThis as { copied?: string }).copied)) ?? '';
+    const other = new Playground(await page.context().newPage());
+    await other.page.goto(link);
+    await expect(other.headline).toHaveAccessibleName(/^Guarantee broken at /, { timeout: 60_000 });
+  },
+);

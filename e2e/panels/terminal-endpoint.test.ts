@@ -1,5 +1,6 @@
 /** Where a terminal talks to, and what it says while nobody answers there. */
 import { expect, test } from '../support/playground.ts';
+import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 test.describe('a terminal', () => {
   test('says that its member does not answer, and offers another', async ({ playground, page }) => {
@@ -28,7 +29,7 @@ test.describe('a terminal', () => {
     await expect(input).toHaveValue('play status');
   });
 
-  test('takes no key of the page while it is being loaded', async ({ playground, page }) => {
+  test('takes no key of the page while it is being loaded', FRESH_BROWSER, async ({ playground, page }) => {
     let release = (): void => undefined;
     const held = new Promise<void>((resolve) => (release = resolve));
     await page.route(/\/assets\/Terminal-[^/]*\.js$/, async (route) => {

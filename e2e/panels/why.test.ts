@@ -9,9 +9,7 @@ const feed = (playground: Playground): Locator => playground.page.getByRole('lis
 
 /** A cluster of a seed, with the rail open; time passes at its own pace. */
 async function begin(playground: Playground, nodes: number): Promise<{ readonly leader: string; readonly term: number }> {
-  await playground.open();
-  await playground.type(`play new --nodes ${nodes} --seed 7`);
-  await expect(playground.page.getByText(new RegExp(`^${nodes} members · seed 7 ·`))).toBeVisible();
+  await playground.openCluster(7, { nodes });
   const found = await playground.waitForLeader({ after: 1 });
   await playground.openPanel('Details');
   return found;

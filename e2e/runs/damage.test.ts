@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../support/playground.ts';
+import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 /** Cuts the stored run short; no page of the playground may be open. */
 async function damage(page: Page): Promise<void> {
@@ -15,7 +16,7 @@ async function damage(page: Page): Promise<void> {
   });
 }
 
-test.describe('damage', () => {
+test.describe('damage', FRESH_BROWSER, () => {
   test('to the stored run is said plainly, and nothing goes before the visitor says so', async ({ playground, page }) => {
     await playground.open();
     await playground.request('put', 'foo', { value: 'bar' });

@@ -4,6 +4,7 @@ import { seal, unseal } from '#host/run/sealed.ts';
 import { concatBytes, fromUtf8 } from '#kernel/bytes.ts';
 import { decodeRunSpec, encodeRunSpec } from '#sim/run/spec.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
+import { FRESH_BROWSER } from '../support/shared-tab.ts';
 import { leavePlayground, writeStorage } from '../released/storage.ts';
 
 const released = (file: string): Buffer => readFileSync(new URL(`../released/version-1/${file}`, import.meta.url));
@@ -39,7 +40,7 @@ async function expectEverything(playground: Playground): Promise<void> {
   await expect(playground.output).toContainText(/print-value-only\s*changed/, { timeout: 20_000 });
 }
 
-test.describe('what the first released page stored', () => {
+test.describe('what the first released page stored', FRESH_BROWSER, () => {
   test('opens whole', async ({ playground, page }) => {
     await leavePlayground(page);
     await writeStorage(page, unpack(released('everything.storage')));

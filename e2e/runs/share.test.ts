@@ -5,6 +5,7 @@ import { defaultRunOptions } from '../../src/sim/run/options.ts';
 import { newRunSpec } from '../../src/sim/run/spec.ts';
 import { findings } from '../support/access.ts';
 import { expect, Playground, test } from '../support/playground.ts';
+import { FRESH_BROWSER } from '../support/shared-tab.ts';
 import { standingLink } from '../support/standing-link.ts';
 
 /** Clicks, and reads the file that the page saves. */
@@ -16,7 +17,7 @@ async function savedBy(page: Page, button: string): Promise<{ readonly name: str
 /** What the page put on the clipboard last. */
 const copied = (page: Page): Promise<string | undefined> => page.evaluate(() => (globalThis as { copied?: string }).copied);
 
-test.describe('sharing', () => {
+test.describe('sharing', FRESH_BROWSER, () => {
   let instant = 0;
   test.beforeEach(async ({ playground, page }) => {
     await page.addInitScript(() => {

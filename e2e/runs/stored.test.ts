@@ -1,4 +1,5 @@
 import { expect, Playground, test } from '../support/playground.ts';
+import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 /** What a reload, a second tab and a browser without files do to the cluster. */
 test.describe('the stored cluster', () => {
@@ -79,7 +80,7 @@ test.describe('the stored cluster', () => {
   });
 });
 
-test.describe('a browser that keeps nothing', () => {
+test.describe('a browser that keeps nothing', FRESH_BROWSER, () => {
   // Where site data is blocked, the lock is refused as well.
   for (const [what, type, method] of [
     ['databases', 'IDBFactory', 'open'],
@@ -99,7 +100,7 @@ test.describe('a browser that keeps nothing', () => {
   }
 });
 
-test.describe('a start', () => {
+test.describe('a start', FRESH_BROWSER, () => {
   test('that takes long says so, and can be tried again', async ({ playground, page }) => {
     let hangs = true;
     await page.route('**/*conductor*.js', async (route) => {
@@ -138,7 +139,7 @@ test.describe('a link', () => {
     await expect(answer).toContainText('kept');
   });
 
-  test('brings another browser to the same run', async ({ playground, page, browser, baseURL }) => {
+  test('brings another browser to the same run', FRESH_BROWSER, async ({ playground, page, browser, baseURL }) => {
     await page.addInitScript(() => {
       Object.defineProperty(navigator.clipboard, 'writeText', {
         value: (text: string) => ((globalThis as { copied?: string }).copied = text),

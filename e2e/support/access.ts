@@ -10,9 +10,13 @@ interface Looked {
 }
 
 export async function findings(page: Page, { part, rules }: Looked = {}): Promise<readonly string[]> {
+  // Sending and compiling axe takes longer than most looks.
+  const isThere = await page.evaluate(() => 'axe' in globalThis);
   // The site has no frames of others, and only what is wrong is wanted: without that each look would open a page of its
   // own and keep every element.
-  const builder = new AxeBuilder({ page }).setLegacyMode(true).options({ resultTypes: ['violations'] });
+  const builder = new AxeBuilder({ page, ...(isThere ? { axeSource: ';' } : {}) })
+    .setLegacyMode(true)
+    .options({ resultTypes: ['violations'] });
   if (part !== undefined) builder.include(part);
   if (rules !== undefined) builder.withRules([...rules]);
   const { violations } = await builder.analyze();

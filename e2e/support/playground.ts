@@ -2,10 +2,11 @@
  * The page as a visitor finds it: by roles and names. Every test also fails on a console error, a page error or a
  * broken policy.
  */
-import { expect, test as base, type Locator, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { runToFragment } from '../../src/host/share/give-run.ts';
 import { defaultRunOptions, type RunOptions } from '../../src/sim/run/options.ts';
 import { newRunSpec } from '../../src/sim/run/spec.ts';
+import { test as base } from './shared-tab.ts';
 
 /** What went wrong without being shown: collected over the life of a page. */
 export function collectProblems(page: Page): readonly string[] {
@@ -51,7 +52,7 @@ export class Playground {
    */
   async #untilServing(members: number): Promise<void> {
     const pace = this.page.getByLabel('Pace');
-    await pace.selectOption('10');
+    await pace.selectOption('2');
     // Each member is an entry and publishes itself with one; the first of the term and the cluster's version are two
     // more.
     await this.#untilHeadline('Committed up to (\\d+)\\.', 2 * members + 2, 60_000);
@@ -100,7 +101,8 @@ export class Playground {
         return match !== null && Number(match[1]) >= wanted.least ? [...match] : undefined;
       },
       { pattern, least },
-      { timeout },
+      // Not with each animation frame, which would make the browser draw sixty a second.
+      { timeout, polling: 20 },
     );
     return (await found.jsonValue()) ?? [];
   }

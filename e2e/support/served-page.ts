@@ -1,11 +1,14 @@
 /** The command `etcd-playground`, started for a test. */
 import { spawn, type ChildProcess } from 'node:child_process';
 
+/** Where it is bundled before the tests begin. */
+export const COMMANDS = 'node_modules/.cache/commands';
+
 const commands: ChildProcess[] = [];
 
 /** Starts the command on a free port. @returns the address that it prints, with its secret */
 export function servePage(...args: readonly string[]): Promise<string> {
-  const command = spawn(process.execPath, ['--import', 'tsx', 'src/cli/etcd-playground.ts', '--no-open', '--port', '0', ...args], {
+  const command = spawn(process.execPath, [`${COMMANDS}/etcd-playground.mjs`, '--no-open', '--port', '0', ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   commands.push(command);

@@ -8,22 +8,14 @@ import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import * as v from 'valibot';
 import { build, preview, type PreviewServer } from 'vite';
+import { CHROMIUM_FLAGS } from '#cli/measure/chromium-flags.ts';
 
-const ARGS = [
-  '--no-sandbox',
-  '--disable-gpu',
-  '--disable-quic',
-  '--no-first-run',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-];
 const executable = [process.env['CHROMIUM_PATH'], '/usr/bin/chromium', '/usr/bin/chromium-headless-shell'].find(
   (path) => path !== undefined && existsSync(path),
 );
 
 /** How it is launched. */
-export const CHROMIUM = { args: ARGS, ...(executable === undefined ? {} : { executablePath: executable }) };
+export const CHROMIUM = { args: CHROMIUM_FLAGS, ...(executable === undefined ? {} : { executablePath: executable }) };
 
 /** Serves a site, which is built if it is missing. */
 export async function serve(config: string, built: string): Promise<PreviewServer> {
