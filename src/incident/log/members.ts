@@ -45,6 +45,24 @@ class Names {
           for (const [, one = '', url = ''] of told.cluster.matchAll(/([\w.-]+)=(https?:\/\/[^\s",\]]+)/g)) this.byUrl.set(url, one);
       }
     for (const part of parts) this.learnAlone(part);
+    for (const part of parts) this.learnStarts(part);
+  }
+
+  /**
+   * A process says its name and then its id, which is another one after the member was replaced. Of several that start
+   * at once nobody can tell which is whose.
+   */
+  private learnStarts({ signs }: LogPart): void {
+    const starting = new Set<string>();
+    for (const { told, id, name } of signs) {
+      if (told.type === 'ready' && name !== undefined) starting.delete(name);
+      if (told.type !== 'start') continue;
+      if (name !== undefined) starting.add(name);
+      const [only, other] = starting;
+      if (id === undefined || only === undefined || other !== undefined) continue;
+      if (this.find(id) === undefined) this.byId.set(id, only);
+      starting.clear();
+    }
   }
 
   /** A part with one id and one name has both of the same member. */
