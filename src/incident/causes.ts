@@ -17,6 +17,10 @@ type Cause = Pick<Succession, 'cause' | 'isSuggested' | 'lines'>;
 const because = (cause: ElectionCause, { isSuggested, lines }: IncidentEvent): Cause => ({ cause, isSuggested, lines });
 
 function causeOf(record: LogRecord, before: Leadership | undefined, leadership: Leadership, events: readonly IncidentEvent[]): Cause {
+  const forced = within(events, before?.at ?? -Infinity, leadership.at).find(
+    ({ member, isForced }) => member === leadership.leader && isForced === true,
+  );
+  if (forced !== undefined) return because({ type: 'forced', by: forced.member }, forced);
   if (before === undefined) return { cause: { type: 'first' }, isSuggested: false, lines: [] };
   const timeout = record.electionTimeout;
   const { leader } = before;
@@ -30,13 +34,15 @@ function causeOf(record: LogRecord, before: Leadership | undefined, leadership: 
   const isHandedOver = handed !== undefined;
   const removal = own.find(({ what }) => what === 'member-remove');
   if (removal !== undefined) return because({ type: 'removed', leader }, removal);
-  if (stop !== undefined)
+  const alone = within(record.all('no-quorum'), before.at, leadership.at).find(({ member }) => member === leader);
+  // How a process ended after it had stepped down is not why it did.
+  const isLeading = ({ at }: IncidentEvent): boolean => at <= (alone?.to ?? Infinity);
+  if (stop !== undefined && isLeading(stop))
     return because(stop.isCrash === true ? { type: 'crashed', leader } : { type: 'stopped', leader, isHandedOver }, stop);
   if (isHandedOver) return { cause: { type: 'handed-over', leader }, isSuggested: false, lines: [handed.ref] };
-  const trouble = own.findLast((event) => CAUSES[event.what] !== undefined && (event.until ?? Infinity) >= leadership.at - 2 * timeout);
+  const trouble = own.filter(isLeading).findLast((event) => CAUSES[event.what] !== undefined && (event.until ?? Infinity) >= leadership.at - 2 * timeout);
   const type = trouble === undefined ? undefined : CAUSES[trouble.what];
   if (trouble !== undefined && type !== undefined) return because({ type, leader }, trouble);
-  const alone = within(record.all('no-quorum'), before.at, leadership.at).find(({ member }) => member === leader);
   if (alone !== undefined) return { cause: { type: 'no-majority', leader }, isSuggested: false, lines: [alone.ref] };
   const newer = within(record.own(leader), before.at, leadership.at).find(
     ({ told }) => told.type === 'higher-term' && told.term > before.term && told.term < leadership.term,

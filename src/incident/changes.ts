@@ -5,7 +5,7 @@
 
 import type { IncidentEvent } from '#incident/incident.ts';
 import type { Sign } from '#incident/log/members.ts';
-import { eventOf, type LogRecord } from '#incident/record.ts';
+import { eventOf, within, type LogRecord } from '#incident/record.ts';
 
 /** Members of a configuration → whether each is a learner. */
 type Configuration = ReadonlyMap<string, boolean>;
@@ -106,5 +106,12 @@ export function findAlarms(record: LogRecord): readonly IncidentEvent[] {
 export function firstMembers(record: LogRecord, changes: readonly IncidentEvent[]): readonly string[] {
   // One that is replaced is removed first, and added under the same name.
   const inOrder = changes.toSorted((a, b) => a.at - b.at);
-  return record.speakers.members.filter((member) => inOrder.find((change) => change.member === member)?.what !== 'member-add');
+  const forced = record.all('start').filter(({ told }) => told.isForced === true);
+  return record.speakers.members.filter((member) => {
+    const first = inOrder.find((change) => change.member === member);
+    if (first?.what !== 'member-add') return true;
+    // Or it was dropped by `--force-new-cluster`.
+    const known = record.signs.find((sign) => sign.member === member || sign.about === member);
+    return within(forced, known?.at ?? Infinity, first.at).length > 0;
+  });
 }

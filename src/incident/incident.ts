@@ -44,6 +44,8 @@ export interface IncidentEvent {
   readonly isLearner?: boolean;
   /** Of a stop: the process ended with a panic or a fatal error. */
   readonly isCrash?: boolean;
+  /** Of a start: with `--force-new-cluster`, which drops all other members. */
+  readonly isForced?: boolean;
   /** When it was over: of a slow disk. */
   readonly until?: number;
 }
@@ -84,6 +86,7 @@ export interface Election {
 /** Why a leader was followed by another: the likely chain. */
 export type ElectionCause =
   | { readonly type: 'first' }
+  | { readonly type: 'forced'; readonly by: string }
   | { readonly type: 'killed'; readonly leader: string }
   | { readonly type: 'stopped'; readonly leader: string; readonly isHandedOver: boolean }
   | { readonly type: 'crashed'; readonly leader: string }
@@ -91,7 +94,7 @@ export type ElectionCause =
   | { readonly type: 'cut'; readonly leader: string }
   | { readonly type: 'frozen'; readonly leader: string }
   | { readonly type: 'slow-disk'; readonly leader: string }
-  /** Nothing trouble the leader: too many of the others were gone. */
+  /** Nothing troubled the leader: too many of the others were gone. */
   | { readonly type: 'no-majority'; readonly leader: string }
   | { readonly type: 'handed-over'; readonly leader: string }
   /** A member that had been alone came back with a higher term. */

@@ -102,7 +102,8 @@ function livesOf(record: LogRecord, member: string): readonly IncidentEvent[] {
     const [started, next] = [begin[0], runs[index + 1]?.begin[0]];
     if (started !== undefined) {
       if (index === 0) events.push(...unsaidEnd(record, member, undefined, started));
-      events.push(eventOf('start', member, begin));
+      const isForced = begin.some(({ told }) => told.type === 'start' && told.isForced === true);
+      events.push(eventOf('start', member, begin, isForced ? { isForced } : {}));
     }
     const ending = signs.filter(({ told }) => told.type === 'ending');
     const isCrash = ending.some(({ told }) => told.type === 'ending' && told.how === 'panic');

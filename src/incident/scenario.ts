@@ -192,14 +192,7 @@ class Writer {
         this.lines.push(`play kill ${name}`);
         return;
       case 'start':
-        if (this.down.delete(member)) {
-          this.until(at);
-          this.lines.push(`play restart ${name}`);
-        } else if (this.added.delete(member)) {
-          this.until(at);
-          this.present.add(member);
-          this.lines.push(`play start ${name}`);
-        }
+        this.start(event);
         return;
       case 'cut':
       case 'heal':
@@ -223,6 +216,19 @@ class Writer {
         this.until(at);
         this.settle();
         this.change(event);
+    }
+  }
+
+  private start({ member, at, isForced }: IncidentEvent): void {
+    const name = this.name(member);
+    if (this.down.delete(member)) {
+      this.until(at);
+      this.lines.push(isForced === true ? `play start ${name} --force-new-cluster` : `play restart ${name}`);
+      if (isForced === true) for (const other of this.present) if (other !== member) this.removed.add(other);
+    } else if (this.added.delete(member)) {
+      this.until(at);
+      this.present.add(member);
+      this.lines.push(`play start ${name}`);
     }
   }
 

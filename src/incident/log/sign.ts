@@ -34,6 +34,8 @@ export type Told =
   | {
       readonly type: 'start';
       readonly isNamed: boolean;
+      /** With `--force-new-cluster`. */
+      readonly isForced?: boolean;
       readonly cluster: string;
       readonly electionTimeout: number | undefined;
       readonly version: string | undefined;
@@ -178,13 +180,15 @@ const timeoutOf = (fields: string): number | undefined => {
   return text === undefined ? undefined : goMillis(text);
 };
 
-const start = (isNamed: boolean, fields = ''): Told => ({
+const start = (isNamed: boolean, fields = ''): Extract<Told, { readonly type: 'start' }> => ({
   type: 'start',
   isNamed,
   cluster: field(fields, 'initial-cluster') ?? '',
   electionTimeout: timeoutOf(fields),
   version: field(fields, 'etcd-version'),
 });
+
+const FORCED: Told = { ...start(false), isForced: true };
 
 /** The command line of the process. */
 function readArguments({ fields }: LogLine): Reading {
@@ -209,6 +213,7 @@ const STRUCTURED: ReadonlyMap<string, Reader> = new Map<string, Reader>([
     },
   ],
   ['starting local member', ({ fields }) => own(fields, start(false))],
+  ['forcing restart member', ({ fields }) => own(fields, FORCED)],
   ['restarting local member', ({ fields }) => own(fields, start(false))],
   [
     'published local member to cluster through raft',
@@ -268,6 +273,7 @@ const BARE: readonly (readonly [RegExp, Bare])[] = [
   [/^election = (\d+ms)$/, ([, timeout = '']) => ({ told: start(false, `"election-timeout":"${timeout}"`) })],
   [/^name = (\S+)$/, ([, name = '']) => ({ told: start(true), name })],
   [/^(?:re)?starting member ([0-9a-f]+) in cluster/, ([, id = '']) => ({ told: start(false), id })],
+  [/^forcing restart of member ([0-9a-f]+) in cluster/, ([, id = '']) => ({ told: FORCED, id })],
   [/^published \{Name:(\S+) ClientURLs/, ([, name = '']) => ({ told: { type: 'ready' }, name })],
   [/^added member ([0-9a-f]+) \[([^\],]+)/, ([, peer = '', url = '']) => ({ told: { type: 'member-url', peer, url, change: 'add' } })],
   [/^removed member ([0-9a-f]+) from cluster/, ([, peer = '']) => ({ told: { type: 'member-removed', peer } })],

@@ -17,14 +17,16 @@ function cause(why: ElectionCause): string {
   switch (why.type) {
     case 'first':
       return '集群刚启动，还没有领导者。';
+    case 'forced':
+      return `${why.by} 以 \`--force-new-cluster\` 启动 → 它移除了其他所有成员 → 它选举自己为领导者。`;
     case 'killed':
-      return `${why.leader} 的进程突然结束 → 心跳停止 → 其他成员等待一个选举超时后选出新的领导者。`;
+      return `${why.leader} 的进程突然结束 → 心跳停止 → 经过一个选举超时 → 重新选举。`;
     case 'stopped':
       return why.isHandedOver
         ? `${why.leader} 收到停止信号 → 结束前移交了领导权，因此无需等待超时。`
-        : `${why.leader} 停止运行 → 心跳停止 → 其他成员选出新的领导者。`;
+        : `${why.leader} 停止运行 → 心跳停止 → 重新选举。`;
     case 'crashed':
-      return `${why.leader} 因错误而退出 → 心跳停止 → 其他成员选出新的领导者。`;
+      return `${why.leader} 因错误而退出 → 心跳停止 → 重新选举。`;
     case 'removed':
       return `${why.leader} 在担任领导者时被移出集群 → 其余成员在一个选举超时后选出新的领导者。`;
     case 'cut':
@@ -46,6 +48,7 @@ function cause(why: ElectionCause): string {
 
 const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
   first: undefined,
+  forced: '尚未到达该成员的写入已丢失。下次启动前请去掉这个参数，再逐个添加其他成员，它们的数据目录必须为空。',
   killed:
     '查明进程结束的原因：系统日志或容器的上次状态会说明是内存不足、探测失败还是崩溃。成员数为奇数且各在一台机器上时，失去一个成员只会使写入中断一两秒。',
   stopped: '一切正常。维护时每次只停一个成员，等它恢复健康后再停下一个；最后停领导者。',
@@ -61,12 +64,12 @@ const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
   silent: '查看当时磁盘和网络的指标：`etcd_disk_wal_fsync_duration_seconds` 和 `etcd_network_peer_round_trip_time_seconds`。',
 };
 
-function event({ what, member, term, alarm, state, isLearner, isCrash }: IncidentEvent): string {
+function event({ what, member, term, alarm, state, isLearner, isCrash, isForced }: IncidentEvent): string {
   switch (what) {
     case 'leader':
       return `${member} 在任期 ${term} 担任领导者。`;
     case 'start':
-      return `${member} 的进程启动。`;
+      return isForced === true ? `${member} 的进程以 --force-new-cluster 启动，成为唯一的成员。` : `${member} 的进程启动。`;
     case 'kill':
       return `${member} 的进程突然结束。`;
     case 'stop':

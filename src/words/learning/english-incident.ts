@@ -16,14 +16,16 @@ function cause(why: ElectionCause): string {
   switch (why.type) {
     case 'first':
       return 'The cluster had just started and had no leader yet.';
+    case 'forced':
+      return `${why.by} was started with \`--force-new-cluster\` → it dropped all other members → it elected itself.`;
     case 'killed':
-      return `The process of ${why.leader} ended without logging a shutdown → its heartbeats stopped → the others waited an election timeout and elected another leader.`;
+      return `The process of ${why.leader} ended without logging a shutdown → its heartbeats stopped → an election timeout passed → a new election.`;
     case 'stopped':
       return why.isHandedOver
         ? `${why.leader} was told to stop → it handed the leadership over before it ended, so nobody had to wait for a timeout.`
-        : `${why.leader} stopped → its heartbeats stopped → the others elected another leader.`;
+        : `${why.leader} stopped → its heartbeats stopped → a new election.`;
     case 'crashed':
-      return `${why.leader} ended with an error → its heartbeats stopped → the others elected another leader.`;
+      return `${why.leader} ended with an error → its heartbeats stopped → a new election.`;
     case 'removed':
       return `${why.leader} was removed from the cluster while it led → the rest elected another leader after an election timeout.`;
     case 'cut':
@@ -45,6 +47,7 @@ function cause(why: ElectionCause): string {
 
 const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
   first: undefined,
+  forced: 'Writes that had not reached this member are lost. Take the flag away before the next start, and add the others one at a time, with empty data directories.',
   killed:
     'Look at what ended it: the journal or the container’s last state tells of a lack of memory, a failed probe or a crash. With an odd number of members, one on each machine, the loss of one costs a second or two of writes.',
   stopped: 'Nothing is wrong. For maintenance, stop one member at a time and wait until it is healthy again; the leader last.',
@@ -64,12 +67,12 @@ const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
 };
 
 /** What happened, in a sentence. */
-function event({ what, member, term, alarm, state, isLearner, isCrash }: IncidentEvent): string {
+function event({ what, member, term, alarm, state, isLearner, isCrash, isForced }: IncidentEvent): string {
   switch (what) {
     case 'leader':
       return `${member} leads in term ${term}.`;
     case 'start':
-      return `The process of ${member} starts.`;
+      return `The process of ${member} starts${isForced === true ? ' with --force-new-cluster, as the only member' : ''}.`;
     case 'kill':
       return `The process of ${member} ends without logging a shutdown.`;
     case 'stop':
