@@ -23,28 +23,44 @@ function untagged(plain: Plain): Plain {
   return Object.fromEntries(Object.entries(plain).map(([name, value]) => [name, untagged(value)]));
 }
 
-/** The text without what surrounds the maps: the bracket before the first, the one after the last, and comments. */
-const mapOfLine = (line: string): string =>
-  line
-    .replace(/^\s*;.*$/, '')
-    .trim()
-    .replace(/^[[(]\s*(?=[{#])/, '')
-    .replace(/(?<=\})\s*[\])]$/, '')
-    .replace(/^[[\]()]$/, '');
+/** Braces, and what may hold one that is none: texts, characters and comments. */
+const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\\.|;[^\n]*|[{}]/gs;
+/** Around the maps: comments, the tags of records, the brackets of a list. */
+const AROUND = /;.*|#[\w.$/-]+|[\s,[\]()]/g;
+const NO_HISTORY = 'neither a list of operations nor one a line';
 
-const isWhole = (text: string): boolean => /^(?:#[\w.$/-]+\s*)?\{.*\}$/.test(text) && text.split('{').length === text.split('}').length;
+const lineEnds = (text: string): number => text.split('\n').length - 1;
 
+/** Map by map, however they are spread over lines: each event has the line on which it begins. */
 export function readEdn(text: string): ReadEvents {
-  const lines = text.split('\n').map(mapOfLine);
   const events: HistoryEvent[] = [];
-  if (!lines.every((line) => line === '' || isWhole(line))) return readWhole(text);
-  for (const [i, line] of lines.entries()) {
-    if (line === '') continue;
-    const read = eventOfEdn(line, i + 1);
-    if (typeof read === 'string') return { type: 'error', line: i + 1, message: read };
-    events.push(read);
+  let [depth, line, begin, end] = [0, 1, 0, 0];
+  /** What stands between the last map and a place, where that is more than may. */
+  const strange = (to: number): ReadEvents | undefined => {
+    const at = text
+      .slice(end, to)
+      .split('\n')
+      .findIndex((one) => one.replace(AROUND, '') !== '');
+    return at < 0 ? undefined : { type: 'error', line: line + at, message: NO_HISTORY };
+  };
+  for (const { 0: token, index } of text.matchAll(TOKEN)) {
+    if (token === '{' && depth++ === 0) {
+      const problem = strange(index);
+      if (problem !== undefined) return problem;
+      line += lineEnds(text.slice(end, index));
+      begin = index;
+    } else if (token === '}' && depth > 0 && --depth === 0) {
+      const map = text.slice(begin, index + 1);
+      const isDiscarded = /#_\s*$/.test(text.slice(end, begin));
+      const read = isDiscarded ? undefined : eventOfEdn(map, line);
+      if (typeof read === 'string') return { type: 'error', line, message: read };
+      if (read !== undefined) events.push(read);
+      line += lineEnds(map);
+      end = index + 1;
+    }
   }
-  return { type: 'ok', events };
+  if (depth > 0) return { type: 'error', line, message: 'the operation that begins here has no end' };
+  return strange(text.length) ?? { type: 'ok', events };
 }
 
 function eventOfEdn(text: string, line: number): HistoryEvent | string {
@@ -56,30 +72,12 @@ function eventOfEdn(text: string, line: number): HistoryEvent | string {
   }
 }
 
-/** A history whose maps do not stand on lines of their own; its operations are counted instead. */
-function readWhole(text: string): ReadEvents {
-  let all: Plain;
-  try {
-    // Maps may follow each other without a list around them.
-    all = parse(/^[{#]/.test(text.replace(/^\s*;.*$/gm, '').trimStart()) ? `[${text}\n]` : text);
-  } catch {
-    return { type: 'error', line: 1, message: 'no EDN' };
-  }
-  if (!isList(all)) return { type: 'error', line: 1, message: 'neither a list of operations nor one a line' };
-  const events: HistoryEvent[] = [];
-  for (const [i, map] of all.entries()) {
-    const event = isRecord(map) ? eventOf(map, i + 1) : 'no map';
-    if (typeof event === 'string') return { type: 'error', line: i + 1, message: event };
-    events.push(event);
-  }
-  return { type: 'ok', events };
-}
+/** `… 3 :invoke :cas [1 2]`, whatever a logger writes before it. The maps of the analysis at a log's end are none. */
+const LOGGED = /(?:^|\s)(?!\S*:type\s)(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(.*?))?\s*$/;
 
-/** `… 3 :invoke :cas [1 2]`, whatever a logger writes before it. */
-const LOGGED = /(?:^|\s)(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(.*?))?\s*$/;
-
+/** Setting up the database may take thousands of lines before the first operation. */
 export const isJepsenLog = (text: string): boolean =>
-  text.split('\n', 200).some((line) => !line.trimStart().startsWith('{') && LOGGED.test(line));
+  text.split('\n').some((line) => !line.trimStart().startsWith('{') && LOGGED.test(line));
 
 /** The last columns: a value, and behind it what went wrong, which need not be EDN. */
 function valueAndError(text: string): { readonly value: Plain; readonly error: Plain } | undefined {

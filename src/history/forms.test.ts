@@ -204,3 +204,24 @@ describe('JSON', () => {
     expect(judge(text)).toMatch(message);
   });
 });
+
+describe('a stale read is found', () => {
+  const events = ['invoke 0 write 1', 'ok 0 write 1', 'invoke 0 write 2', 'ok 0 write 2', 'invoke 1 read', 'ok 1 read 1'];
+  const maps = edn('', ...events);
+
+  it('in a vector on one line, as Clojure prints it', () => {
+    expect(judge(`[${maps.replaceAll('\n', ' ')}]`)).toContain('process 1: read → 1, line 1 to 1');
+  });
+
+  it('at the lines of the file, among comments and maps over several lines', () => {
+    const spread = maps.replaceAll('}', '\n :node "{"} ; }');
+    expect(judge(`[#_{:no 1}\n${spread}\n]`)).toContain('process 1: read → 1, line 10 to 12');
+    expect(judge(`${maps}\n{:type :inv`)).toBe('line 7: the operation that begins here has no end');
+  });
+
+  it('in a whole log, between the setup and the analysis', () => {
+    const lines = events.map((event) => event.replace(/^(\S+) (\S+) /, 'INFO jepsen.util $2\t:$1\t:')).join('\n');
+    const log = `${'INFO jepsen.db Setting up\n'.repeat(300)}${lines}\n :op {:process 1 :type :ok :f :read :value 1}\n`;
+    expect(judge(log)).toContain('process 1: read → 1, line 305 to 306');
+  });
+});

@@ -16,7 +16,7 @@ function read(text: string): HistoryResult {
   const start = text.trimStart();
   if (isJson(start)) return readJsonLines(text);
   // A line of a log may begin with a bracket too: `[2024-05-06 07:08:09]`.
-  const isLog = isJepsenLog(text) && !/^(?:[{;#]|[[(]\s*[{;#])/.test(start);
+  const isLog = !/^(?:[{;#]|[[(]\s*[{;#])/.test(start) && isJepsenLog(text);
   const found = isLog ? readJepsenLog(text) : readEdn(text);
   return found.type === 'error' ? found : operationsOf(found.events, isLog);
 }
