@@ -15,12 +15,13 @@ import { LOG_BYTES_MAX, problemText } from '#files/problem.ts';
 import { eventLine } from '#incident/event-line.ts';
 import type { Incident } from '#incident/incident.ts';
 import type { GivenLog, LogProblem } from '#incident/log/read-logs.ts';
+import { partBegins, playedPart } from '#incident/parts.ts';
 import { tellIncident } from '#incident/tell.ts';
 import { timeText } from '#incident/log/time.ts';
 import { chineseIncident } from '#words/learning/chinese-incident.ts';
 import { englishIncident } from '#words/learning/english-incident.ts';
 
-const USAGE = 'usage: npm run incident -- [--json | --explain [--lang en|zh] | --scenario] FILE…';
+const USAGE = 'usage: npm run incident -- [--json | --explain [--lang en|zh] | --scenario [--part N]] FILE…';
 
 const HELP = `${USAGE}
 
@@ -31,6 +32,7 @@ docker compose logs, compressed by gzip, with several members in one; a folder i
   --explain    why each leader was followed by another, and what etcd's documentation advises
   --lang zh    in Chinese: what explains, and the comments of a scenario
   --scenario   a scenario that makes the same happen in the simulated cluster (npm run scenario -- FILE)
+  --part N     of a long incident, the part that the scenario plays; the first by default
   --json       all that is known, with the lines that it rests on
   --help       this text`;
 
@@ -106,6 +108,7 @@ function main(args: readonly string[]): number {
       json: { type: 'boolean' },
       explain: { type: 'boolean' },
       scenario: { type: 'boolean' },
+      part: { type: 'string', default: '1' },
       lang: { type: 'string', default: 'en' },
       help: { type: 'boolean', short: 'h' },
     },
@@ -122,7 +125,10 @@ function main(args: readonly string[]): number {
   if (values.json === true) console.log(asJson(incident));
   else if (values.explain === true) console.log(explain(incident, words).join('\n'));
   else if (values.scenario === true) {
-    const scenario = playableScenario(incident, words.notes);
+    const [part, parts] = [Number(values.part), partBegins(incident).length];
+    if (!Number.isInteger(part) || part < 1 || part > parts) throw new Error(`--part: from 1 to ${parts} for these logs`);
+    if (parts > 1) console.error(words.onePart(part, parts));
+    const scenario = playableScenario(playedPart(incident, part - 1), words.notes);
     if (scenario.type === 'error') {
       console.error(words.noScenario(scenario.reason));
       return 1;

@@ -17,6 +17,7 @@ type Cause = Pick<Succession, 'cause' | 'isSuggested' | 'lines'>;
 const because = (cause: ElectionCause, { isSuggested, lines }: IncidentEvent): Cause => ({ cause, isSuggested, lines });
 
 function causeOf(record: LogRecord, before: Leadership | undefined, leadership: Leadership, events: readonly IncidentEvent[]): Cause {
+  if (leadership.term <= (before?.term ?? 0)) return { cause: { type: 'anew' }, isSuggested: false, lines: [] };
   const forced = within(events, before?.at ?? -Infinity, leadership.at).find(
     ({ member, isForced }) => member === leadership.leader && isForced === true,
   );
@@ -40,7 +41,9 @@ function causeOf(record: LogRecord, before: Leadership | undefined, leadership: 
   if (stop !== undefined && isLeading(stop))
     return because(stop.isCrash === true ? { type: 'crashed', leader } : { type: 'stopped', leader, isHandedOver }, stop);
   if (isHandedOver) return { cause: { type: 'handed-over', leader }, isSuggested: false, lines: [handed.ref] };
-  const trouble = own.filter(isLeading).findLast((event) => CAUSES[event.what] !== undefined && (event.until ?? Infinity) >= leadership.at - 2 * timeout);
+  const trouble = own
+    .filter(isLeading)
+    .findLast((event) => CAUSES[event.what] !== undefined && (event.until ?? Infinity) >= leadership.at - 2 * timeout);
   const type = trouble === undefined ? undefined : CAUSES[trouble.what];
   if (trouble !== undefined && type !== undefined) return because({ type, leader }, trouble);
   if (alone !== undefined) return { cause: { type: 'no-majority', leader }, isSuggested: false, lines: [alone.ref] };

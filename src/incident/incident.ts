@@ -86,6 +86,8 @@ export interface Election {
 /** Why a leader was followed by another: the likely chain. */
 export type ElectionCause =
   | { readonly type: 'first' }
+  /** Terms begin again: the data were restored from a snapshot, or lost. */
+  | { readonly type: 'anew' }
   | { readonly type: 'forced'; readonly by: string }
   | { readonly type: 'killed'; readonly leader: string }
   | { readonly type: 'stopped'; readonly leader: string; readonly isHandedOver: boolean }

@@ -2,7 +2,7 @@
 
 import type { Election } from '#incident/incident.ts';
 import type { Sign } from '#incident/log/members.ts';
-import { within, type LogRecord } from '#incident/record.ts';
+import { firstFrom, LogRecord, within } from '#incident/record.ts';
 
 /** A leader and its term; Raft has one at most in each. */
 export interface Leadership {
@@ -26,8 +26,42 @@ function* termsOf(own: readonly Sign[]): Generator<readonly [Sign, number]> {
   }
 }
 
-/** In order of their terms. */
+/**
+ * Starts after which terms are counted anew, as after a restore from a snapshot: a member names a leader that
+ * contradicts the one it knew before.
+ */
+function startsAnew(record: LogRecord): readonly number[] {
+  const starts: number[] = [];
+  const known = new Map<string, { readonly term: number; readonly leader: string; restarted?: number }>();
+  for (const { told, member, about, at } of record.signs) {
+    const last = known.get(member);
+    if (told.type === 'start' && last !== undefined) last.restarted = at;
+    if (told.type !== 'leader' && !(told.type === 'role' && told.role === 'leader')) continue;
+    const leader = told.type === 'leader' ? about : member;
+    // Nobody who starts leads on in the term that it had.
+    const isKept = told.term === last?.term && leader === last.leader && leader !== member;
+    if (last?.restarted !== undefined && told.term <= last.term && !isKept) {
+      starts.push(last.restarted);
+      known.clear();
+    }
+    known.set(member, { term: told.term, leader });
+  }
+  return starts;
+}
+
+/** One after another. */
 export function findLeaderships(record: LogRecord): readonly Leadership[] {
+  const begins = [-Infinity, ...startsAnew(record)];
+  if (begins.length === 1) return byTerms(record);
+  return begins.flatMap((from, index) => {
+    const signs = record.signs.slice(firstFrom(record.signs, from), firstFrom(record.signs, begins[index + 1] ?? Infinity));
+    const all = byTerms(new LogRecord(signs, record.speakers, record.electionTimeout));
+    return all.filter((leadership) => index === 0 || leadership.from !== -Infinity);
+  });
+}
+
+/** In order of their terms. */
+function byTerms(record: LogRecord): readonly Leadership[] {
   const byTerm = new Map<number, Sign[]>();
   const leaders = new Map<number, string>();
   const note = (term: number, leader: string, sign: Sign): void => {

@@ -16,8 +16,6 @@ const SETTLED = 6000;
 /** A process reaches the others so soon. */
 const STARTING = 300;
 const MEMBERS_MAX = 9;
-/** Each seed plays them all. */
-const EVENTS_MAX = 200;
 
 /** Seeds of the simulation's chance that are tried: some let another member be faster. */
 const TIMED_SEEDS = 12;
@@ -31,7 +29,7 @@ const STEERED = ['--election-timeout 50s', '--prevote=false', '--check-quorum=fa
  */
 export type NoScenario =
   | { readonly type: 'no-leader' }
-  | { readonly type: 'too-many-members' | 'too-many-events'; readonly max: number }
+  | { readonly type: 'too-many-members'; readonly max: number }
   | { readonly type: 'otherwise'; readonly seeds: number; readonly failure: string };
 
 export type WrittenScenario = { readonly type: 'ok'; readonly text: string } | { readonly type: 'error'; readonly reason: NoScenario };
@@ -277,11 +275,9 @@ class Writer {
   private change({ what, member, isLearner }: IncidentEvent): void {
     const name = this.name(member);
     if (what === 'member-add') {
-      const port = this.portOf(member);
-      this.lines.push(
-        `at leader: etcdctl member add ${name} --peer-urls=http://127.0.0.1:${port}${isLearner === true ? ' --learner' : ''}`,
-        'expect-exit 0',
-      );
+      // A member that began alone has etcd's default address.
+      const url = `http://${name === 'default' ? 'localhost' : '127.0.0.1'}:${this.portOf(member)}`;
+      this.lines.push(`at leader: etcdctl member add ${name} --peer-urls=${url}${isLearner === true ? ' --learner' : ''}`, 'expect-exit 0');
       this.added.add(member);
       // It takes the place of one of the same name.
       if (this.removed.delete(member)) this.lines.push(...(this.down.delete(member) ? [] : [`play kill ${name}`]), `play wipe ${name}`);
@@ -309,13 +305,16 @@ function settingsOf({ version, electionTimeout }: Incident, isSteered: boolean):
   ];
 }
 
-/** The lines of a scenario that comes to the same leaders. @param seed one of {@link SEEDS}, from 1 */
+/**
+ * The lines of a scenario that comes to the same leaders.
+ * @param incident one part at most: each seed plays all its events
+ * @param seed one of {@link SEEDS}, from 1
+ */
 export function writeScenario(incident: Incident, seed: number, notes: ScenarioNotes): WrittenScenario {
   const first = incident.events.find(({ what }) => what === 'leader');
   const names = numbered(incident);
   if (first?.term === undefined) return { type: 'error', reason: { type: 'no-leader' } };
   if (incident.initial.length > MEMBERS_MAX) return { type: 'error', reason: { type: 'too-many-members', max: MEMBERS_MAX } };
-  if (incident.events.length > EVENTS_MAX) return { type: 'error', reason: { type: 'too-many-events', max: EVENTS_MAX } };
   // A new cluster's first leader has term 2.
   const offset = first.term - 2;
   const isSteered = seed > TIMED_SEEDS || gapsOf(incident) > 1;

@@ -94,7 +94,8 @@ export function findVanished(
     found.push(eventOf(isStill ? 'freeze' : 'cut', member, signs, { at, from: loss.from, to: loss.to, isSuggested: true }));
     // A process that was ended while it stood still never went on: who speaks is the next one.
     const isEnded = spoke !== undefined && isDown(known, member, spoke.told.type === 'killed' ? spoke.at : spoke.at - 1);
-    if (back !== undefined && !isEnded) found.push(eventOf(isStill ? 'thaw' : 'heal', member, [back], { from: loss.to, isSuggested: true }));
+    if (back !== undefined && !isEnded)
+      found.push(eventOf(isStill ? 'thaw' : 'heal', member, [back], { from: loss.to, isSuggested: true }));
     found.sort((a, b) => a.at - b.at);
   }
   return found;

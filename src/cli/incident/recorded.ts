@@ -45,7 +45,7 @@ export const recordings: readonly Recording[] = hasRecordings
       .map(readRecording)
   : [];
 
-export const plainLogs = ({ logs }: Recording): readonly GivenLog[] =>
+export const plainLogs = ({ logs }: Pick<Recording, 'logs'>): readonly GivenLog[] =>
   logs.map(({ member, text }) => ({ name: `${member}.log`, bytes: utf8(text) }));
 
 /** One of the forms in which people paste the logs of a leader that was killed. */

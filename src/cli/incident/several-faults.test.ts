@@ -9,7 +9,7 @@ import { describe, expect, it } from 'vitest';
 
 import { plainLogs, type Recording, type TrueEvent } from '#cli/incident/recorded.ts';
 import { playableScenario } from '#cli/incident/scenario.ts';
-import { partBegins, partOf } from '#incident/parts.ts';
+import { partBegins, partOf, playedPart } from '#incident/parts.ts';
 import { tellAll } from '#incident/testing/tell-all.ts';
 import { englishIncident } from '#words/learning/english-incident.ts';
 
@@ -51,7 +51,7 @@ it('the log of one member suggests no cut where a leader handed over', () => {
     ).toEqual([]);
 });
 
-it('an hour of faults is told in full, is shown in parts, and is too long to be played', () => {
+it('an hour of faults is told in full, and is shown and played in parts', () => {
   const recording = read('many-faults.json.gz');
   const later = (text: string, round: number): string =>
     text
@@ -67,7 +67,7 @@ it('an hour of faults is told in full, is shown in parts, and is too long to be 
   const parts = partBegins(incident).map((_, part) => partOf(incident, part));
   expect(parts).toHaveLength(3);
   expect(parts.flatMap(({ events }) => events)).toEqual(incident.events);
-  expect(playableScenario(incident, englishIncident.notes)).toMatchObject({ reason: { type: 'too-many-events' } });
+  expect(playableScenario(playedPart(incident, 2), englishIncident.notes)).toMatchObject({ type: 'ok' });
 });
 
 it('a member that is replaced under its name is played', () => {

@@ -67,23 +67,33 @@ function messageOf({ told, member, about }: Sign): { readonly key: string; reado
     case 'vote-heard':
       return told.isPre ? undefined : { key: `give ${about} ${member} ${told.term}`, isSent: false };
     case 'role':
-      return told.role === 'leader' ? { key: `lead ${told.term}`, isSent: true } : undefined;
+      return told.role === 'leader' ? { key: `lead ${member} ${told.term}`, isSent: true } : undefined;
     case 'leader':
-      return about === member ? undefined : { key: `lead ${told.term}`, isSent: false };
+      return about === member ? undefined : { key: `lead ${about} ${told.term}`, isSent: false };
     default:
       return undefined;
   }
 }
 
-function compare(signs: readonly Sign[]): Comparison {
-  const comparison = new Comparison();
-  const sent = new Map<string, Sign>();
+/** After a restore from a snapshot terms come again: of a message that was sent twice nobody knows which was heard. */
+function sentOnce(signs: readonly Sign[]): ReadonlyMap<string, Sign | undefined> {
+  const sent = new Map<string, Sign | undefined>();
+  const note = (key: string, sign: Sign): void => {
+    if (!sent.has(key)) sent.set(key, sign);
+    else if (Math.abs(sign.at - (sent.get(key)?.at ?? sign.at)) > TOGETHER) sent.set(key, undefined);
+  };
   for (const sign of signs) {
     const message = messageOf(sign);
-    if (message?.isSent === true && !sent.has(message.key)) sent.set(message.key, sign);
+    if (message?.isSent === true) note(message.key, sign);
     // A vote is a message of its own.
-    if (sign.told.type === 'vote-given' && !sign.told.isPre) sent.set(`give ${sign.member} ${sign.about} ${sign.told.term}`, sign);
+    if (sign.told.type === 'vote-given' && !sign.told.isPre) note(`give ${sign.member} ${sign.about} ${sign.told.term}`, sign);
   }
+  return sent;
+}
+
+function compare(signs: readonly Sign[]): Comparison {
+  const comparison = new Comparison();
+  const sent = sentOnce(signs);
   for (const sign of signs) {
     const message = messageOf(sign);
     const first = message === undefined || message.isSent ? undefined : sent.get(message.key);

@@ -2,7 +2,7 @@
 
 import { useMemo, useRef, useState, type JSX } from 'react';
 import type { Incident } from '#incident/incident.ts';
-import { partBegins, partOf } from '#incident/parts.ts';
+import { partBegins, partOf, playedPart } from '#incident/parts.ts';
 import { SEEDS, writeScenario } from '#incident/scenario.ts';
 import { timeText } from '#incident/log/time.ts';
 import { chineseIncident } from '#words/learning/chinese-incident.ts';
@@ -108,6 +108,7 @@ function Told({ answer, words }: { readonly answer: NonNullable<IncidentState['a
   const { incident: whole, quotes, passedOver } = answer;
   const [part, setPart] = useState(0);
   const incident = useMemo(() => partOf(whole, part), [whole, part]);
+  const played = useMemo(() => playedPart(whole, part), [whole, part]);
   const [chosen, setChosen] = useState<number>();
   const [isExplained, setExplained] = useState(false);
   const input = useRef<HTMLInputElement>(null);
@@ -127,7 +128,7 @@ function Told({ answer, words }: { readonly answer: NonNullable<IncidentState['a
       {isDoubted && <p className="quiet">{words.page.suggestedMeans}</p>}
       {passedOver.length > 0 && <p className="quiet">{words.page.passedOver(passedOver)}</p>}
       <div className="share-row">
-        <Play incident={whole} words={words} />
+        <Play key={part} incident={played} words={words} />
         <button type="button" className="button" aria-expanded={isExplained} onClick={() => setExplained(!isExplained)}>
           {words.page.explain}
         </button>

@@ -17,6 +17,8 @@ function cause(why: ElectionCause): string {
   switch (why.type) {
     case 'first':
       return '集群刚启动，还没有领导者。';
+    case 'anew':
+      return '成员以从快照恢复的数据或空数据启动 → 它们组成新的集群 → 任期从头计数。';
     case 'forced':
       return `${why.by} 以 \`--force-new-cluster\` 启动 → 它移除了其他所有成员 → 它选举自己为领导者。`;
     case 'killed':
@@ -48,6 +50,7 @@ function cause(why: ElectionCause): string {
 
 const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
   first: undefined,
+  anew: '快照之后的写入已丢失，修订版本可能倒退。请重启正在监视或缓存键的客户端。',
   forced: '尚未到达该成员的写入已丢失。下次启动前请去掉这个参数，再逐个添加其他成员，它们的数据目录必须为空。',
   killed:
     '查明进程结束的原因：系统日志或容器的上次状态会说明是内存不足、探测失败还是崩溃。成员数为奇数且各在一台机器上时，失去一个成员只会使写入中断一两秒。',
@@ -101,8 +104,6 @@ function noScenario(reason: NoScenario): string {
       return '这些日志中没有已知的领导者。';
     case 'too-many-members':
       return `模拟集群最多有 ${reason.max} 个成员。`;
-    case 'too-many-events':
-      return `一个场景最多包含 ${reason.max} 个事件。请提供更短时间段的日志。`;
     case 'otherwise':
       return `用 ${reason.seeds} 个随机种子模拟，都没有得到相同的领导者；最后一次：${reason.failure}`;
   }
@@ -124,7 +125,7 @@ const page: typeof englishIncident.page = {
   private: '日志只在本浏览器中读取，不会发送到任何地方。',
   cancel: '取消',
   span: (day, members) => `${day}，时间为 UTC · ${members} 个成员`,
-  parts: (events) => `共 ${events} 个事件，分段显示。本段开始于`,
+  parts: (events) => `共 ${events} 个事件，分段显示和重现。本段开始于`,
   add: '添加其他成员的日志',
   passedOver: (files) => `已略过不是 etcd 日志的文件：${files.join('、')}。`,
   explain: '解释',
@@ -154,6 +155,7 @@ const page: typeof englishIncident.page = {
 export const chineseIncident: typeof englishIncident = {
   event,
   noScenario,
+  onePart: (part, parts) => `这是第 ${part} 段，共 ${parts} 段；用 --part 选择其他段。`,
   notes: {
     head: '根据日志生成：同样的故障，同样的任期和领导者。',
     steered: '仅靠计时器得不到这些领导者。因此这里的选举超时很长，每次选举都由一行命令发起。',

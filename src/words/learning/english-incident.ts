@@ -16,6 +16,8 @@ function cause(why: ElectionCause): string {
   switch (why.type) {
     case 'first':
       return 'The cluster had just started and had no leader yet.';
+    case 'anew':
+      return 'Members started with data restored from a snapshot, or with none → they are a new cluster → terms are counted from the beginning.';
     case 'forced':
       return `${why.by} was started with \`--force-new-cluster\` → it dropped all other members → it elected itself.`;
     case 'killed':
@@ -47,7 +49,9 @@ function cause(why: ElectionCause): string {
 
 const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
   first: undefined,
-  forced: 'Writes that had not reached this member are lost. Take the flag away before the next start, and add the others one at a time, with empty data directories.',
+  anew: 'Writes after the snapshot are gone, and revisions may have gone back. Restart the clients that watch or cache keys.',
+  forced:
+    'Writes that had not reached this member are lost. Take the flag away before the next start, and add the others one at a time, with empty data directories.',
   killed:
     'Look at what ended it: the journal or the container’s last state tells of a lack of memory, a failed probe or a crash. With an odd number of members, one on each machine, the loss of one costs a second or two of writes.',
   stopped: 'Nothing is wrong. For maintenance, stop one member at a time and wait until it is healthy again; the leader last.',
@@ -104,8 +108,6 @@ function noScenario(reason: NoScenario): string {
       return 'No leader is known from these logs.';
     case 'too-many-members':
       return `The simulation has ${reason.max} members at most.`;
-    case 'too-many-events':
-      return `A scenario has ${reason.max} events at most. Bring the logs of a shorter time.`;
     case 'otherwise':
       return `The simulated cluster did not come to the same leaders with any of ${reason.seeds} seeds; the last one: ${reason.failure}`;
   }
@@ -136,7 +138,7 @@ const page = {
   private: 'The logs are read in this browser: nothing of them is sent anywhere.',
   cancel: 'Cancel',
   span: (day: string, members: number): string => `${day}, times in UTC · ${members === 1 ? '1 member' : `${members} members`}`,
-  parts: (events: number): string => `${events} events, shown in parts. This one begins at`,
+  parts: (events: number): string => `${events} events, shown and played in parts. This one begins at`,
   add: 'Add logs of other members',
   passedOver: (files: readonly string[]): string => `Skipped, because they are not etcd logs: ${files.join(', ')}.`,
   explain: 'Explain',
@@ -166,6 +168,7 @@ const page = {
 export const englishIncident = {
   event,
   noScenario,
+  onePart: (part: number, parts: number): string => `This is part ${part} of ${parts}; --part chooses another.`,
   notes,
   page,
   cause,
