@@ -61,6 +61,7 @@ function Lanes({ incident, words, chosen, onChoose }: LanesProps): JSX.Element {
           <IncidentDrawing scene={scene} words={words} titleOf={titleOf} onChoose={onChoose} />
         </div>
       </div>
+      {size.width > 0 && scene.width > size.width + 1 && <p className="quiet">{words.page.scrolls}</p>}
       {scene.lanes.some(({ ranges }) => ranges.length > 0) && <p className="quiet">{words.page.rangeMeans}</p>}
     </>
   );

@@ -140,6 +140,7 @@ const page: typeof englishIncident.page = {
   suggested: '可能',
   onlySuggested: (event) => `日志只是暗示，并未证实：${event}`,
   suggestedMeans: '虚线和“可能”表示：日志只是暗示，其他原因也会留下同样的痕迹。',
+  scrolls: '横向滚动图表可查看其余部分。',
   rangeMeans: '标记旁的细线表示：根据日志和时钟，只能确定事件发生在这段时间内。',
   noLog: '无日志',
   lines: (count) => `${count} 行日志`,

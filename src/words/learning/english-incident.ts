@@ -153,6 +153,7 @@ const page = {
   suggested: 'probably',
   onlySuggested: (event: string): string => `Suggested, not proven: ${event}`,
   suggestedMeans: 'Dashed lines and “probably”: the logs suggest it, and something else could look the same.',
+  scrolls: 'Scroll the drawing sideways for the rest.',
   rangeMeans: 'A thin bar at a sign: it happened at some time within it, as far as the lines and the clocks tell.',
   noLog: 'no log',
   lines: (count: number): string => (count === 1 ? '1 line of the logs' : `${count} lines of the logs`),
