@@ -23,6 +23,7 @@ import { isSlow, warnOfSlowApply } from '#etcd/logging/slow-request.ts';
 import { settingsOf } from '#etcd/contract/settings.ts';
 import { versionRules } from '#etcd/contract/versions.ts';
 import { humanBytes } from '#etcd/logging/human-bytes.ts';
+import { tellHealthWatchers } from '#etcd/answers/grpc-health.ts';
 
 /** Applies committed entries, or lets them wait for the backend. @param cause the event that committed them */
 export function scheduleApply(m: Parts, entries: readonly Entry[], cause: EventId, responses: readonly Message[] = []): void {
@@ -77,6 +78,7 @@ export function beginDefragment(m: Parts, call: OpenCall): void {
     out.log('grpc-stopped', { service: '', status: 'NOT_SERVING', reason: 'defrag is active' }, call.event);
   out.log('defragmenting', { path: backendPath(m.config), ...sizeFields(size) }, call.event);
   loop.backend = { type: 'defragmenting', call: call.id, since: out.now, doneAt: defragmentedAt(out.now, size.bytesInUse) };
+  tellHealthWatchers(m, call.event);
 }
 
 /** Ends a defragmentation whose time has come. */
@@ -104,6 +106,7 @@ export function onDefragmentTimer(m: Parts): void {
   if (versionRules(m.config).hasNewMethods) out.log('grpc-status', { service: '', status: 'SERVING' }, event);
   answerBare(m, backend.call, MaintenanceService.Defragment, { header: undefined }, event);
   release(m);
+  tellHealthWatchers(m, event);
 }
 
 /** The backend is free again: what waited goes on. */

@@ -37,6 +37,7 @@ import { sendSnapshot } from '#etcd/snapshot/stream.ts';
 import { dropV2 } from '#etcd/answers/v2.ts';
 import { closeWatchStream, openWatchStream, watchMessage } from '#etcd/watch/streams.ts';
 import { versionRules } from '#etcd/contract/versions.ts';
+import { checkHealth, HEALTH_CHECK, HEALTH_WATCH, watchHealth } from '#etcd/answers/grpc-health.ts';
 
 type CallItem = Extract<InboxItem, { type: 'call' }>;
 type Handler = (m: Parts, call: OpenCall, body: Bytes) => void;
@@ -258,4 +259,6 @@ const HANDLERS: ReadonlyMap<string, Handler> = new Map<string, Handler>([
   [MaintenanceService.MoveLeader.path, moveLeader],
   [MaintenanceService.Snapshot.path, guardedMaintenance(sendSnapshot)],
   [MaintenanceService.Downgrade.path, downgrade],
+  [HEALTH_CHECK, checkHealth],
+  [HEALTH_WATCH, watchHealth],
 ]);

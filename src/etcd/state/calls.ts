@@ -70,6 +70,10 @@ export class Calls {
     return [...this.#requiringLeader].flatMap((key) => this.#open.get(key) ?? []);
   }
 
+  ofMethod(path: string): readonly OpenCall[] {
+    return [...this.#open.values()].filter(({ method }) => method === path);
+  }
+
   open(call: OpenCall): void {
     this.#open.set(callKey(call.id), call);
     if (call.requireLeader === true) this.#requiringLeader.add(callKey(call.id));

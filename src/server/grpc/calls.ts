@@ -11,7 +11,6 @@ import { EMPTY_BYTES } from '#kernel/bytes.ts';
 import type { Call, Connection } from '#server/connection.ts';
 import { FrameReader, frameMessage } from '#server/grpc/frames.ts';
 import { contentTypeOf, headerText, refuseHeaders, timeoutMillis } from '#server/grpc/headers.ts';
-import { answerHealth, HEALTH_PATHS } from '#server/grpc/health.ts';
 import { PingLimit, closeForTooManyPings } from '#server/grpc/pings.ts';
 
 /** By how much etcd lets a gRPC message exceed `--max-request-bytes`. */
@@ -127,20 +126,12 @@ class GrpcCall {
   }
 
   #message(body: Buffer): void {
-    if (this.#method === HEALTH_PATHS.check || this.#method === HEALTH_PATHS.watch) return this.#answerHealth(body);
     if (this.#call === undefined) {
       // A message with only default values is empty, and still counts in a stream.
       const call = this.#open(body, !this.#isUnary);
       if (this.#isUnary) this.#isRequestComplete = true;
       else if (body.length === 0) call.message(body);
     } else this.#call.message(body);
-  }
-
-  #answerHealth(request: Buffer): void {
-    const { message, end } = answerHealth(this.#method, request);
-    this.#isRequestComplete = true;
-    if (message !== undefined) this.#receive({ type: 'message', body: message });
-    if (end !== undefined) this.#end(end.code, end.message);
   }
 
   #open(body: Uint8Array, isOpen: boolean): Call {
