@@ -7,7 +7,7 @@ import { KVService } from '#api/rpc.ts';
 import { cleanUp, loadName } from '#ctl/etcdctl/commands/check.ts';
 import { connect } from '#ctl/etcdctl/connection/connect.ts';
 import { prefixEnd } from '#ctl/etcdctl/kv-ops.ts';
-import { countLine, showBar } from '#ctl/etcdctl/output/progress-bar.ts';
+import { endBar, showBar } from '#ctl/etcdctl/output/progress-bar.ts';
 import {
   become,
   errorText,
@@ -91,7 +91,7 @@ export function* datascale(ctx: ScriptContext): Script {
   if (found.kvs.length > 0) fail(Exit.InvalidInput, `prefix "${prefix}" has keys. Delete with etcdctl del --prefix ${prefix} first.`);
   const before = yield* memoryOf(ctx);
   ctx.stdout(`Start data scale check for work load [${keys} key-value pairs, 1024 bytes per key-value, ${clients} concurrent clients].\n`);
-  showBar(ctx, countLine(0, keys, 0, ctx.start.columns));
+  showBar(ctx, 0, keys, 0);
   ctx.timer(BAR_TIMER, BAR_MICROS);
   return become('check datascale run', sendDue(ctx, { sent: 0, done: 0, ticks: 0, before, errors: {} }));
 }
@@ -117,7 +117,7 @@ export function* datascaleRun(ctx: ScriptContext, plain: Plain): Script {
   if (event.type === 'timer') {
     next = { ...data, ticks: data.ticks + 1 };
     ctx.timer(BAR_TIMER, BAR_MICROS);
-    showBar(ctx, countLine(data.done, keys, (next.ticks * BAR_MICROS) / MICROS, ctx.start.columns));
+    showBar(ctx, data.done, keys, (next.ticks * BAR_MICROS) / MICROS);
   }
   if (event.type === 'called') {
     const { error } = event.answer;
@@ -127,7 +127,8 @@ export function* datascaleRun(ctx: ScriptContext, plain: Plain): Script {
   }
   if (next.done < keys) return become('check datascale run', next);
   ctx.cancelTimer(BAR_TIMER);
-  showBar(ctx, `${countLine(keys, keys, (next.ticks * BAR_MICROS) / MICROS, ctx.start.columns)}\n`);
+  showBar(ctx, keys, keys, (next.ticks * BAR_MICROS) / MICROS);
+  endBar(ctx);
   const after = yield* memoryOf(ctx);
   yield* cleanUp(ctx);
   const failures = Object.entries(next.errors);

@@ -4,7 +4,7 @@ import { KeyValue } from '#api/gen/kv.ts';
 import { DeleteRangeResponse, PutResponse, RangeResponse } from '#api/gen/rpc.ts';
 import { KVService } from '#api/rpc.ts';
 import { etcdctl } from '#ctl/etcdctl-program.ts';
-import { barLine } from '#ctl/etcdctl/output/progress-bar.ts';
+import { arrowLine, barLine } from '#ctl/etcdctl/output/progress-bar.ts';
 import { ok, ScriptedRun, type Answer, type Handler } from '#ctl/testing/scripted-server.ts';
 
 const header = { clusterId: 1n, memberId: 2n, revision: 5n, raftTerm: 2n };
@@ -82,4 +82,11 @@ test('the bar fills the terminal', () => {
   expect(barLine(30, 60, 80)).toHaveLength('\r'.length + 80);
   expect(barLine(30, 60, 80)).toContain('Boooooo');
   expect(barLine(60, 60, 80)).toMatch(/o! 100\.00% 1m0s$/);
+});
+test('the bar of 3.6 is an arrow, with the speed', () => {
+  expect([0, 30, 60].map((done) => arrowLine(done, 60, done, 31))).toEqual([
+    '\r0 / 60 [__________] 0.00% ? p/s',
+    '\r30 / 60 [--->____] 50.00% 1 p/s',
+    '\r60 / 60 [-------] 100.00% 1 p/s',
+  ]);
 });

@@ -10,7 +10,7 @@ import type { Plain } from '#kernel/plain.ts';
 import { goQuote } from '#kernel/text/go-quote.ts';
 import { connect } from '#ctl/etcdctl/connection/connect.ts';
 import { prefixEnd } from '#ctl/etcdctl/kv-ops.ts';
-import { barLine, showBar } from '#ctl/etcdctl/output/progress-bar.ts';
+import { endBar, showBar } from '#ctl/etcdctl/output/progress-bar.ts';
 import {
   become,
   errorText,
@@ -88,7 +88,7 @@ export function* perf(ctx: ScriptContext): Script {
   if (found.kvs.length > 0)
     fail(Exit.InvalidInput, `prefix ${goQuote(prefix)} has keys. Delete with etcdctl del --prefix ${prefix} first.`);
   ctx.timer(TICK_TIMER, 1e6 / TICKS_PER_SECOND);
-  showBar(ctx, barLine(0, SECONDS, ctx.start.columns));
+  showBar(ctx, 0, SECONDS);
   return become('check perf run', { tick: 0, sent: 0, inFlight: 0, done: 0, sum: 0, squares: 0, slowest: 0, errors: {} } satisfies Measure);
 }
 
@@ -131,11 +131,11 @@ export function* perfRun(ctx: ScriptContext, data: Plain): Script {
   if (event.type === 'timer') {
     m = { ...before, tick: before.tick + 1 };
     if (m.tick < SECONDS * TICKS_PER_SECOND) ctx.timer(TICK_TIMER, 1e6 / TICKS_PER_SECOND);
-    if (m.tick % TICKS_PER_SECOND === 0) showBar(ctx, barLine(m.tick / TICKS_PER_SECOND, SECONDS, ctx.start.columns));
+    if (m.tick % TICKS_PER_SECOND === 0) showBar(ctx, m.tick / TICKS_PER_SECOND, SECONDS);
   }
   m = sendDue(ctx, m);
   if (m.tick < SECONDS * TICKS_PER_SECOND || m.inFlight > 0) return become('check perf run', m);
-  showBar(ctx, '\n');
+  endBar(ctx);
   yield* cleanUp(ctx);
   return verdict(ctx, m);
 }

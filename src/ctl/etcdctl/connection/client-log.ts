@@ -27,17 +27,18 @@ export function failureLine({ start, phase }: Command, now: number, call: UnaryC
   const isWanted = !isOld && LEVELS.has((start.env['ETCD_CLIENT_DEBUG'] ?? '').toLowerCase());
   const isUnconnected = call.failure !== undefined && codeName(error.code) === 'DeadlineExceeded';
   if (!isWanted && !isUnconnected) return '';
+  const isNewest = isFrom(start.profile, '3.6');
   const host = (call.endpoints[0] ?? '').replace(/^[a-z]+:\/\//, '');
   return `${JSON.stringify({
     level: 'warn',
     ts: stampOf(start, now),
     ...(isOld ? {} : { logger: phase === 'endpoint health' ? 'client' : 'etcd-client' }),
-    caller: isOld ? 'clientv3/retry_interceptor.go:62' : 'v3/retry_interceptor.go:63',
+    caller: isOld ? 'clientv3/retry_interceptor.go:62' : `v3/retry_interceptor.go:${isNewest ? 68 : 63}`,
     msg: 'retrying of unary invoker failed',
     target: isOld ? `endpoint://client-00000000-0000-4000-8000-000000000000/${host}` : `etcd-endpoints://0xc000126000/${host}`,
-    ...(isFrom(start.profile, '3.6') ? { method: call.method } : {}),
+    ...(isNewest ? { peer: peerOf(call, error, address), method: call.method } : {}),
     attempt: call.retries ?? 0,
-    error: `rpc error: code = ${codeName(error.code)} desc = ${reasonOf(call, error, address, isOld)}`,
+    error: `rpc error: code = ${codeName(error.code)} desc = ${reasonOf(call, error, address, start.profile)}`,
   })}\n`;
 }
 
@@ -52,13 +53,23 @@ interface Command {
 }
 
 /** A call whose time is over between two attempts never had a connection. */
-function reasonOf(call: UnaryCall, error: ApiError, address: string, isOld: boolean): string {
-  if (codeName(error.code) !== 'DeadlineExceeded' || (call.attempt !== 0 && call.failure === undefined)) return error.message;
-  if (isOld) return 'latest balancer error: all SubConns are in TransientFailure';
+const wasConnected = (call: UnaryCall, error: ApiError): boolean =>
+  codeName(error.code) !== 'DeadlineExceeded' || (call.attempt !== 0 && call.failure === undefined);
+
+/** Both ends of the connection as gRPC prints them. The local port is made up. */
+function peerOf(call: UnaryCall, error: ApiError, address: string): string {
+  if (!wasConnected(call, error)) return 'Peer{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>}';
+  const remote = address.replace(/^[a-z]+:\/\//, '').replace('localhost', '127.0.0.1');
+  return `Peer{Addr: '${remote}', LocalAddr: '127.0.0.1:50000', AuthInfo: '${address.startsWith('https://') ? 'tls' : 'insecure'}'}`;
+}
+
+function reasonOf(call: UnaryCall, error: ApiError, address: string, profile: string): string {
+  if (wasConnected(call, error)) return error.message;
+  if (profile === '3.4.23') return 'latest balancer error: all SubConns are in TransientFailure';
   const why =
     call.failure?.message ??
     (address.startsWith('https://')
       ? 'transport: authentication handshake failed: EOF'
       : `transport: Error while dialing: dial tcp ${address.replace('localhost', '127.0.0.1')}: connect: connection refused`);
-  return `latest balancer error: last connection error: connection error: desc = "${why}"`;
+  return `latest balancer error: ${isFrom(profile, '3.6') ? '' : 'last connection error: '}connection error: desc = "${why}"`;
 }

@@ -9,11 +9,17 @@ const shown = (value: Value): string =>
   typeof value === 'object' ? `[${value.map((one) => JSON.stringify(one)).join(',')}]` : JSON.stringify(value);
 
 /** @param place file and line in etcd's source, as the real one names them */
-export function logLine(ctx: ScriptContext, place: string, message: string, fields: Readonly<Record<string, Value>> = {}): void {
+export function logLine(
+  ctx: ScriptContext,
+  place: string,
+  message: string,
+  fields: Readonly<Record<string, Value>> = {},
+  level = 'info',
+): void {
   const { start } = ctx;
   const c = calendar(start.epochMillis + start.now / 1000);
   const two = (n: number): string => String(n).padStart(2, '0');
   const time = `${c.year}-${two(c.month)}-${two(c.day)}T${c.hour}:${c.minute}:${c.second}Z`;
   const pairs = Object.entries(fields).map(([name, value]) => `"${name}": ${shown(value)}`);
-  ctx.stderr(`${[time, 'info', place, message, ...(pairs.length === 0 ? [] : [`{${pairs.join(', ')}}`])].join('\t')}\n`);
+  ctx.stderr(`${[time, level, place, message, ...(pairs.length === 0 ? [] : [`{${pairs.join(', ')}}`])].join('\t')}\n`);
 }

@@ -6,8 +6,29 @@
 import type { ScriptContext } from '#ctl/etcdctl/script.ts';
 import { isFrom } from '#kernel/profile.ts';
 
-/** 3.6 writes it to stderr. Deviation: it draws another bar there. */
-export const showBar = (ctx: ScriptContext, text: string): void => (isFrom(ctx.start.profile, '3.6') ? ctx.stderr(text) : ctx.stdout(text));
+/** Draws the bar. @param passed seconds since the first of the things that are counted; none if seconds are counted */
+export function showBar(ctx: ScriptContext, done: number, total: number, passed?: number): void {
+  const { profile, columns } = ctx.start;
+  if (isFrom(profile, '3.6')) ctx.stderr(arrowLine(done, total, passed ?? done, columns));
+  else ctx.stdout(passed === undefined ? barLine(done, total, columns) : countLine(done, total, passed, columns));
+}
+
+export function endBar(ctx: ScriptContext): void {
+  if (!isFrom(ctx.start.profile, '3.6')) ctx.stdout('\n');
+  else if (ctx.start.columns > 0) ctx.stderr('\n');
+}
+
+const COLUMNS_WITHOUT_TERMINAL = 100;
+
+/** The bar of 3.6: `30 / 60 [---->_____] 50.00% 1 p/s`. Without a terminal one state follows the other. */
+export function arrowLine(done: number, total: number, passed: number, columns: number): string {
+  const before = `${done} / ${total} [`;
+  const after = `] ${((100 * done) / total).toFixed(2)}% ${done === 0 || passed === 0 ? '?' : Math.round(done / passed)} p/s`;
+  const width = Math.max(0, (columns || COLUMNS_WITHOUT_TERMINAL) - before.length - after.length);
+  const full = Math.ceil((width * done) / total);
+  const bar = (full === 0 || done === total ? '' : '>').padStart(full, '-').padEnd(width, '_');
+  return `${columns > 0 ? '\r' : ''}${before}${bar}${after}`;
+}
 
 const BAR_COLUMNS_MIN = 4;
 
@@ -32,7 +53,7 @@ export function barLine(done: number, total: number, columns: number): string {
 }
 
 /** The same of things that are counted. @param passed seconds since the first */
-export function countLine(done: number, total: number, passed: number, columns: number): string {
+function countLine(done: number, total: number, passed: number, columns: number): string {
   const counter = ` ${done} / ${total} `;
   const percent = `${((100 * done) / total).toFixed(2).padStart(7)}%`;
   const left = done === 0 ? 0 : Math.floor((passed * (total - done)) / done);
