@@ -30,8 +30,15 @@ export interface SnapshotStatusRequest {
   readonly at?: number;
 }
 
+/** Reads the storage version of a data directory, such as `3.6.0`, or sets it. */
+export interface StorageRequest {
+  readonly type: 'storage-version';
+  readonly path: string;
+  readonly set?: string;
+}
+
 /** Also what makes files of files, a data directory out of a snapshot, and what looks into one. */
-export type FileRequest = PlainFileRequest | SnapshotStatusRequest | RestoreRequest;
+export type FileRequest = PlainFileRequest | SnapshotStatusRequest | StorageRequest | RestoreRequest;
 
 export type FileErrorCode = 'ENOENT' | 'EISDIR' | 'ENOTDIR' | 'EEXIST' | 'ENOTEMPTY' | 'ENOSPC' | 'EROFS' | 'ENAMETOOLONG' | 'EINVAL';
 
@@ -73,6 +80,8 @@ export type FileAnswer =
   | { readonly type: 'done' }
   | RestoreAnswer
   | SnapshotAnswer
+  /** `logVersion`: the oldest release that can read the log behind the last snapshot. */
+  | { readonly type: 'storage'; readonly version: string; readonly logVersion: string }
   | FileFailure;
 
 const TEXTS: Readonly<Record<FileErrorCode, string>> = {

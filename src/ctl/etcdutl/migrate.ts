@@ -4,36 +4,47 @@ import type { Command } from '#ctl/etcdctl/command.ts';
 import { file } from '#ctl/etcdctl/file-ask.ts';
 import type { FlagSpec } from '#ctl/etcdctl/flags.ts';
 import { logLine } from '#ctl/etcdctl/output/console-log.ts';
-import { exit, Exit, fail, flagString, type Script, type ScriptContext } from '#ctl/etcdctl/script.ts';
+import { exit, Exit, fail, flagBool, flagString, type Script, type ScriptContext } from '#ctl/etcdctl/script.ts';
 
-/** The first release whose databases say theirs, and the newest one here. */
-const [FIRST, NEWEST] = ['3.6', '3.6'];
-const MINIMAL = '3.5';
-
-const OWN_DIRECTORY =
-  "The form of a member's own files follows the cluster's version: etcdctl downgrade enable 3.5 changes that, and with it the files of all members.";
+const [MINIMAL, NEWEST] = ['3.5', '3.6'];
+const PLACE = 'etcdutl/migrate_command.go';
 
 const isBelow = (a: string, b: string): boolean => {
   const [[majorA = 0, minorA = 0], [majorB = 0, minorB = 0]] = [a.split('.').map(Number), b.split('.').map(Number)];
   return majorA < majorB || (majorA === majorB && minorA < minorB);
 };
 
-/** A directory that no member has started on takes either form: what the member then writes follows its cluster. */
+/** Why a directory cannot go from one version to another without force. */
+function obstacle(from: string, to: string, logVersion: string): string | undefined {
+  const unknown = [from, to].find((version) => isBelow(NEWEST, version));
+  if (unknown !== undefined) return `cannot create migration plan: version "${unknown}" is not supported`;
+  if (!isBelow(to, logVersion)) return undefined;
+  return `cannot downgrade storage, WAL contains newer entries, as the target version (${to}) is lower than the version (${logVersion}) detected from WAL logs`;
+}
+
 function* migrate(ctx: ScriptContext): Script {
   const [dir, target] = [flagString(ctx, 'data-dir'), flagString(ctx, 'target-version')];
   if (!/^\d+\.\d+$/.test(target)) return fail(Exit.BadArgs, `wrong target version format, expected "X.Y", got "${target}"`);
   if (isBelow(target, MINIMAL)) return fail(Exit.BadArgs, `target version "${target}" not supported. Minimal "${MINIMAL}"`);
-  const path = `${dir}/member/snap/db`;
-  const found = yield* file({ type: 'snapshot-status', path });
-  if (found.type === 'error' && found.code === 'EINVAL') {
-    ctx.stderr(`${OWN_DIRECTORY}\n`);
-    return exit(Exit.Error);
+  const found = yield* file({ type: 'storage-version', path: dir });
+  if (found.type === 'error' && found.code === 'EINVAL') return fail(Exit.Error, found.message);
+  if (found.type !== 'storage')
+    return fail(Exit.Error, `stat ${dir}/member/snap/db: ${found.type === 'error' ? found.message : 'is a directory'}`);
+  const wanted = `${target}.0`;
+  if (found.version === wanted) {
+    logLine(ctx, `${PLACE}:134`, 'storage version up-to-date', { 'storage-version': target });
+    return exit();
   }
-  if (found.type !== 'snapshot') return fail(Exit.Error, `stat ${path}: ${found.type === 'error' ? found.message : 'is a directory'}`);
-  const present = (found.version ?? '') === '' ? MINIMAL : FIRST;
-  if (present === target) logLine(ctx, 'schema/migration.go:50', 'storage version up-to-date', { 'storage-version': target });
-  else if (isBelow(NEWEST, target)) return fail(Exit.Error, `cannot create migration plan: version "${target}.0" is not supported`);
-  else logLine(ctx, 'schema/migration.go:66', 'updated storage version', { 'new-storage-version': `${target}.0` });
+  const error = obstacle(found.version, wanted, found.logVersion);
+  if (error !== undefined && !flagBool(ctx, 'force')) return fail(Exit.Error, error);
+  const written = yield* file({ type: 'storage-version', path: dir, set: wanted });
+  if (written.type === 'error') return fail(Exit.Error, written.message);
+  if (error === undefined) logLine(ctx, 'schema/migration.go:66', 'updated storage version', { 'new-storage-version': wanted });
+  else {
+    logLine(ctx, `${PLACE}:148`, 'normal migrate failed, trying with force', { error });
+    if (target === MINIMAL) logLine(ctx, `${PLACE}:161`, 'forcefully cleared storage version', {}, 'warn');
+    else logLine(ctx, `${PLACE}:164`, 'forcefully set storage version', { 'storage-version': target }, 'warn');
+  }
   return exit();
 }
 

@@ -155,6 +155,10 @@ export class ScriptedRun {
         return { type: 'done' };
       case 'remove':
         return this.files.delete(request.path) ? { type: 'done' } : fileFailure('ENOENT');
+      case 'storage-version':
+        return this.files.has(`${request.path}/member/snap/db`)
+          ? { type: 'storage', version: '3.5.0', logVersion: '3.5.0' }
+          : fileFailure('ENOENT');
       case 'snapshot-status':
         return found === undefined
           ? fileFailure('ENOENT')

@@ -34,7 +34,7 @@ export function applyConfEntry(m: Parts, entry: Entry, type: 'EntryConfChange' |
   const change = decodeConfChange(type, entry.data);
   const [single] = toV2(change).changes;
   if (single !== undefined) lookUpMembers(m.machine.v2);
-  const refusal = single === undefined ? undefined : refuseChange(m, single, change.context);
+  const refusal = single === undefined ? undefined : refuseChange(m, single, change.context, entry.index);
   m.machine.confState = m.raft.applyConfChange(refusal === undefined ? change : nothing());
   const request = change.version === 1 ? change.id : 0n;
   const what = single === undefined ? 'leave-joint' : WORDS[single.type];
@@ -83,7 +83,7 @@ function changeMembership(m: Parts, { type, nodeId: id }: ConfChangeSingle, chan
     const promoted = { ...known, isLearner: false };
     cluster.put(promoted);
     keepChanged(m, promoted);
-    m.out.log('promoted-member', { ...ids, 'promoted-member-id': formatId(id) }, cause);
+    m.out.log('promoted-member', versionRules(m.config).logsBootstrap ? { ...ids, 'promoted-member-id': formatId(id) } : ids, cause);
     return;
   }
   const member = decodeMember(change.context);

@@ -19,7 +19,7 @@ import { versionRules } from '#etcd/contract/versions.ts';
 import { formatId, memberIdOf } from '#etcd/contract/ids.ts';
 import { toMemberMessage } from '#etcd/kv/local-reads.ts';
 import { decodeMember, encodeMember, type ClusterMember } from '#etcd/state/membership.ts';
-import { coreOf, isLeader, type Parts } from '#etcd/state/parts.ts';
+import { coreOf, isLeader, knownDatabase, type Parts } from '#etcd/state/parts.ts';
 import { answerPromotion, forwardPromotion } from '#etcd/cluster/promotion.ts';
 import type { Waiter } from '#etcd/state/proposals.ts';
 import { register } from '#etcd/proposals/propose.ts';
@@ -174,7 +174,7 @@ export const CLUSTER_HANDLERS: readonly (readonly [string, Handler])[] = [
  * Why a change is refused where it is applied (ValidateConfigurationChange): two may have been proposed at the same
  * time.
  */
-export function refuseChange(m: Parts, { type, nodeId: id }: ConfChangeSingle, context: Bytes): Refusal {
+export function refuseChange(m: Parts, { type, nodeId: id }: ConfChangeSingle, context: Bytes, index: number): Refusal {
   const { cluster } = m.machine;
   if (cluster.isRemoved(id)) return ERRORS.MemberNotFound;
   const known = cluster.get(id);
@@ -185,8 +185,7 @@ export function refuseChange(m: Parts, { type, nodeId: id }: ConfChangeSingle, c
       if (known !== undefined) return ERRORS.MemberExist;
       const member = decodeMember(context);
       if (hasTakenUrl(m, member)) return ERRORS.PeerURLExist;
-      const learners = cluster.list().filter(({ isLearner }) => isLearner).length;
-      return type === 'add-learner-node' && learners >= m.config.learnersMax ? ERRORS.TooManyLearners : undefined;
+      return type === 'add-learner-node' && !hasRoomForLearner(m, id, index) ? ERRORS.TooManyLearners : undefined;
     }
     case 'remove-node':
       return known === undefined ? ERRORS.MemberNotFound : undefined;
@@ -194,6 +193,13 @@ export function refuseChange(m: Parts, { type, nodeId: id }: ConfChangeSingle, c
       if (known === undefined) return ERRORS.MemberNotFound;
       return hasTakenUrl(m, { ...decodeMember(context), id }) ? ERRORS.PeerURLExist : undefined;
   }
+}
+
+/** An entry that is applied again after a start ends as it did then, whatever `--max-learners` is now. */
+function hasRoomForLearner(m: Parts, id: NodeId, index: number): boolean {
+  const known = knownDatabase(m, index);
+  if (known !== undefined) return [...known.members.map((member) => member.id), ...known.removed].includes(formatId(id));
+  return m.machine.cluster.list().filter(({ isLearner }) => isLearner).length < m.config.learnersMax;
 }
 
 const hasTakenUrl = (m: Parts, { id, peerUrls }: ClusterMember): boolean =>

@@ -3,7 +3,7 @@
  * every start, again and again until it succeeds. Before that it serves no client.
  */
 
-import { tellNewerVersion } from '#etcd/cluster/version-monitor.ts';
+import { logStorageChange, tellNewerVersion } from '#etcd/cluster/version-monitor.ts';
 import { textOfBytes } from '#kernel/bytes.ts';
 import type { Request } from '#api/gen/raft-internal.ts';
 import type { EventId, NodeId } from '#kernel/brand.ts';
@@ -53,6 +53,7 @@ export function finishPublish(m: Parts, cause: EventId): void {
   if (m.loop.isServing) return;
   m.loop.isServing = true;
   logServing(m);
+  if (m.info.migratedTo !== undefined) logStorageChange(m, m.info.migratedTo);
   tellNewerVersion(m, cause);
 }
 

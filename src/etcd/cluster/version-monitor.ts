@@ -11,7 +11,16 @@ import { NO_NODE, nodeId, simTime, type EventId, type NodeId } from '#kernel/bra
 import type { Bytes } from '#kernel/bytes.ts';
 import { Reader, Writer } from '#kernel/codec.ts';
 import { formatId } from '#etcd/contract/ids.ts';
-import { clusterVersion, coreOf, isLeader, OLDEST_STORAGE, serverVersion, storageVersion, type Parts } from '#etcd/state/parts.ts';
+import {
+  clusterVersion,
+  coreOf,
+  isLeader,
+  knownDatabase,
+  OLDEST_STORAGE,
+  serverVersion,
+  storageVersion,
+  type Parts,
+} from '#etcd/state/parts.ts';
 import { proposeOwn } from '#etcd/proposals/propose.ts';
 import { proposeV2 } from '#etcd/proposals/propose-v2.ts';
 import { VERSION_KEY } from '#etcd/state/v2-store.ts';
@@ -37,13 +46,13 @@ export const OLDER_THAN_CLUSTER = 'invalid downgrade; server version is lower th
  * The version is looked at: at the beginning of a term, and again and again while the members' versions may change it.
  */
 export function checkVersion(m: Parts, cause: EventId): void {
-  const { loop, machine, out, self } = m;
+  const { loop, machine, self } = m;
   const { version, downgradeTo } = machine.cluster;
   loop.versionCheckAt = simTime(0);
-  if (!isLeader(m) || (version === clusterVersion(m) && downgradeTo === undefined)) return;
-  const { versionCheckMicros, asksForVersions } = versionRules(m.config);
-  loop.versionCheckAt = simTime(out.now + versionCheckMicros);
-  if (version === undefined && !asksForVersions) return setVersion(m, clusterVersion(m), cause);
+  if (!isLeader(m)) return tellNewerVersion(m, cause);
+  if (version === clusterVersion(m) && downgradeTo === undefined) return;
+  checkLater(m);
+  if (version === undefined && !versionRules(m.config).asksForVersions) return setVersion(m, clusterVersion(m), cause);
   const isUnanswered = loop.memberVersions.length > 0;
   loop.memberVersions = [{ id: self, version: serverVersion(m) }];
   for (const { id } of machine.cluster.list()) if (id !== self) post(m, id, 'VersionQuestion', '', cause);
@@ -58,14 +67,20 @@ function post(m: Parts, to: NodeId, kind: string, version: string, cause: EventI
 }
 
 /**
- * A member that is newer than its cluster says so once it serves. Deviation: etcd's leader asks all the time, and so
- * repeats its warning.
+ * A member that is newer than its cluster says so again and again, and an older leader warns each time. Deviation:
+ * etcd's leader asks all the time, also where all are of one version.
  */
 export function tellNewerVersion(m: Parts, cause: EventId): void {
-  const { version } = m.machine.cluster;
+  const { version, downgradeTo } = m.machine.cluster;
+  if (version === undefined || !isOlder(version, serverVersion(m)) || isLeader(m)) return;
+  checkLater(m);
   const { lead } = coreOf(m);
-  if (version !== undefined && isOlder(version, serverVersion(m)) && lead !== NO_NODE && !isLeader(m))
-    post(m, lead, 'VersionAnswer', serverVersion(m), cause);
+  // During a downgrade the leader asks.
+  if (lead !== NO_NODE && downgradeTo === undefined) post(m, lead, 'VersionAnswer', serverVersion(m), cause);
+}
+
+function checkLater(m: Parts): void {
+  m.loop.versionCheckAt = simTime(m.out.now + versionRules(m.config).versionCheckMicros);
 }
 
 /** The leader asks, or a member says which version it is. @throws DecodeError */
@@ -124,9 +139,12 @@ export function onVersionSet(m: Parts, version: string): void {
   const stored = storageVersion(m);
   const text = shortVersion(version);
   const ids = { 'cluster-id': formatId(m.clusterId), 'local-member-id': formatId(m.self) };
-  if (before === undefined) out.log('set-cluster-version', { ...ids, 'cluster-version': text });
-  else if (before !== version) out.log('changed-cluster-version', { ...ids, from: shortVersion(before), to: text });
-  if (before !== version) out.log('enabled-capabilities', { 'cluster-version': text });
+  // An entry that is applied again after a start finds the version that the database has.
+  const recovered = knownDatabase(m, machine.appliedIndex)?.version;
+  const from = recovered ?? before;
+  if (from === undefined) out.log('set-cluster-version', { ...ids, 'cluster-version': text });
+  else if (before !== version) out.log('changed-cluster-version', { ...ids, from: shortVersion(from), to: text });
+  if (from !== version) out.log('enabled-capabilities', { 'cluster-version': text });
   cluster.version = version;
   if (isOlder(serverVersion(m), version)) return refuseCluster(m, version);
   if (!versionRules(config).hasStorageVersion) return;
@@ -134,12 +152,16 @@ export function onVersionSet(m: Parts, version: string): void {
     out.log('downgrade-detected');
     loop.isSnapshotForced = true;
   }
-  const next = storageVersion(m);
-  if (next !== undefined && next !== (stored ?? OLDEST_STORAGE)) {
-    out.log('storage-differs', { 'cluster-version': version, 'storage-version': stored ?? OLDEST_STORAGE });
-    out.log('storage-updated', { 'new-storage-version': next });
-  }
+  if (recovered === undefined) logStorageChange(m, stored ?? OLDEST_STORAGE);
   if (cluster.downgradeTo === version) out.log('ready-to-downgrade', { 'target-version': version, 'server-version': serverVersion(m) });
+}
+
+/** The form of the database follows the cluster's version. @param stored what it was */
+export function logStorageChange(m: Parts, stored: string): void {
+  const next = storageVersion(m);
+  if (next === undefined || next === stored) return;
+  m.out.log('storage-differs', { 'cluster-version': m.machine.cluster.version, 'storage-version': stored });
+  m.out.log('storage-updated', { 'new-storage-version': next });
 }
 
 function refuseCluster(m: Parts, version: string): void {
@@ -147,8 +169,8 @@ function refuseCluster(m: Parts, version: string): void {
   m.halt = { type: 'start', message: OLDER_THAN_CLUSTER, event: m.out.log('older-than-cluster', fields) };
 }
 
-/** A downgrade was enabled, or ended. The leader looks at the versions soon. */
+/** A downgrade was enabled, or ended. The versions are looked at soon. */
 export function onDowngradeSet(m: Parts, target: string | undefined): void {
   m.machine.cluster.downgradeTo = target;
-  if (isLeader(m)) m.loop.versionCheckAt = simTime(m.out.now + versionRules(m.config).versionCheckMicros);
+  checkLater(m);
 }

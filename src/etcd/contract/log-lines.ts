@@ -27,7 +27,7 @@ export const LOG_LINES = {
   'peers-fast-forward': { id: 11, level: 'info', message: 'initialized peer connections; fast-forwarding election ticks' },
   'added-member': { id: 12, level: 'info', message: 'added member' },
   'removed-member': { id: 13, level: 'info', message: 'removed member' },
-  'promoted-member': { id: 14, level: 'info', message: 'promoted member' },
+  'promoted-member': { id: 14, level: 'info', message: 'promote member' },
   'updated-member': { id: 15, level: 'info', message: 'updated member' },
   'rejected-removed': { id: 16, level: 'warn', message: 'rejected stream from remote peer because it was removed' },
   'cluster-mismatch': { id: 17, level: 'warn', message: 'request cluster ID mismatch' },
@@ -219,6 +219,8 @@ export const LOG_LINES = {
   },
   'higher-versioned-member': { id: 208, level: 'warn', message: 'leader found higher-versioned member' },
   'already-added-member': { id: 209, level: 'info', message: 'ignore already added member' },
+  'snapshot-backend-skipped': { id: 210, level: 'info', message: 'Skipping snapshot backend' },
+  'schema-invalid': { id: 211, level: 'error', message: 'Failed to validate schema' },
 } as const satisfies Readonly<Record<string, LogLine>>;
 
 export type LogLineName = keyof typeof LOG_LINES;

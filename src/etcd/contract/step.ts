@@ -111,11 +111,25 @@ export interface StartInfo {
    * round trip.
    */
   readonly remote: RemoteCluster | undefined;
-  /**
-   * What the last process of this member had applied. etcd reads it from its database, which is made anew from snapshot
-   * and log here.
-   */
-  readonly before?: { readonly id: NodeId; readonly applied: number; readonly learners: number };
+  /** What the last process on this data directory left in its database. */
+  readonly database?: DatabaseFacts;
+  /** The storage version that `etcdutl migrate` has given the directory since. */
+  readonly migratedTo?: string;
+}
+
+/**
+ * What etcd and etcdutl read from a database without applying the log. The database is made anew from snapshot and log
+ * here, so the world keeps these facts while the member does not run.
+ */
+export interface DatabaseFacts {
+  /** The applied index when they changed last. */
+  readonly applied: number;
+  readonly snapshotIndex: number;
+  readonly members: readonly RemoteMember[];
+  /** Ids, hex. */
+  readonly removed: readonly string[];
+  /** The cluster's. */
+  readonly version: string | undefined;
 }
 
 /**
@@ -288,6 +302,8 @@ export interface StepOutput {
   readonly status: MemberStatus;
   /** The cluster as this member knows it; only in the output of a step that changed it. */
   readonly cluster?: RemoteCluster;
+  /** Only in the output of a step that changed them. */
+  readonly database?: DatabaseFacts;
   /** Set once, by its last step. */
   readonly halt?: Halt;
 }

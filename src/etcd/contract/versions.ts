@@ -129,6 +129,8 @@ export interface VersionRules {
   readonly judgesHashesByMajority: boolean;
   /** Members: whether one refuses to start in a cluster with more learners than it allows. */
   readonly countsLearnersAtStart: boolean;
+  /** Members: whether they and the cluster's version are read from the database at a start, before the log. */
+  readonly startsFromDatabase: boolean;
   /** Range: whether a number that is no order or no target of sorting is refused. */
   readonly refusesUnknownSorts: boolean;
   /** Whether the peers' port answers gRPC too. */
@@ -186,6 +188,7 @@ const RULES_OF_35: VersionRules = {
   trimsLogInMemory: false,
   judgesHashesByMajority: false,
   countsLearnersAtStart: false,
+  startsFromDatabase: false,
   refusesUnknownSorts: false,
   peerPortHasGrpc: true,
 };
@@ -242,6 +245,7 @@ const RULES: Readonly<Record<Profile, VersionRules>> = {
     trimsLogInMemory: false,
     judgesHashesByMajority: false,
     countsLearnersAtStart: false,
+    startsFromDatabase: false,
     refusesUnknownSorts: false,
     peerPortHasGrpc: true,
   },
@@ -275,6 +279,7 @@ const RULES: Readonly<Record<Profile, VersionRules>> = {
     trimsLogInMemory: true,
     judgesHashesByMajority: true,
     countsLearnersAtStart: true,
+    startsFromDatabase: true,
     refusesUnknownSorts: true,
     peerPortHasGrpc: false,
   },

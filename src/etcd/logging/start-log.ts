@@ -12,7 +12,7 @@ import { formatId } from '#etcd/contract/ids.ts';
 import type { LogLineName } from '#etcd/contract/log-lines.ts';
 import { isServedSecurely, logCertificates, logTls } from '#etcd/logging/tls-log.ts';
 import type { Outbox } from '#etcd/state/outbox.ts';
-import type { Parts, StateMachine } from '#etcd/state/parts.ts';
+import { knownDatabase, type Parts, type StateMachine } from '#etcd/state/parts.ts';
 import { quotaOf, type ServerSettings, settingsOf } from '#etcd/contract/settings.ts';
 import { versionRules } from '#etcd/contract/versions.ts';
 
@@ -146,24 +146,42 @@ export function logBegin(config: MemberConfig, out: Outbox, isInitialized: boole
   out.log('opened-backend', { path: backendPath(config), took: '0s' });
 }
 
-/** How 3.6 tells what it makes a member of. @param index applied when the database was written last */
-export function logBootstrap(config: MemberConfig, out: Outbox, index: number): void {
-  if (!versionRules(config).logsBootstrap) return;
-  out.log('restored-index', { index });
-  for (const line of ['bootstrapping-cluster', 'bootstrapping-storage', 'bootstrapping-raft'] as const) out.log(line);
+/** @param index applied when the database was written last */
+export function logConsistentIndex(config: MemberConfig, out: Outbox, index: number): void {
+  if (versionRules(config).logsBootstrap) out.log('restored-index', { index });
 }
 
-/** A snapshot was found, and what it holds. @param bytes of its file */
-export function logRecovered(config: MemberConfig, out: Outbox, { kv, appliedIndex }: StateMachine, bytes: number): void {
-  out.log('recovered-v2-store', { 'snapshot-index': appliedIndex, 'snapshot-size': humanBytes(bytes) });
-  logCompactRevision(out, kv.finishedCompactRevision);
+/** What there is of a member before its core. */
+type Found = Pick<Parts, 'config' | 'info' | 'out' | 'machine' | 'self' | 'clusterId'>;
+
+/** How 3.6 tells what it makes a member of. */
+export function logBootstrap(m: Found): void {
+  if (!versionRules(m.config).logsBootstrap) return;
+  m.out.log('bootstrapping-cluster');
+  m.out.log('bootstrapping-storage');
+  logKnownCluster(m);
+  m.out.log('bootstrapping-raft');
+}
+
+/** What was found in a data directory. @param bytes of the snapshot's file, if there is one */
+export function logRecovered(config: MemberConfig, out: Outbox, { kv, appliedIndex }: StateMachine, commit: number, bytes?: number): void {
+  const isNewest = versionRules(config).logsBootstrap;
+  logConsistentIndex(config, out, commit);
+  if (bytes === undefined) {
+    out.log('no-snapshot');
+    if (!isNewest) return;
+  } else {
+    out.log('recovered-v2-store', { 'snapshot-index': appliedIndex, 'snapshot-size': humanBytes(bytes) });
+    if (isNewest) out.log('snapshot-backend-skipped', { 'consistent-index': commit, 'snapshot-index': appliedIndex });
+    logCompactRevision(out, kv.finishedCompactRevision);
+  }
   const fields = {
     'backend-size-bytes': kv.size.bytes,
     'backend-size': humanBytes(kv.size.bytes),
     'backend-size-in-use-bytes': kv.size.bytesInUse,
     'backend-size-in-use': humanBytes(kv.size.bytesInUse),
   };
-  out.log('recovered-snapshot', fields, out.cause, versionRules(config).logsBootstrap ? 'recovered v3 backend' : undefined);
+  out.log('recovered-snapshot', fields, out.cause, isNewest ? 'recovered v3 backend' : undefined);
 }
 
 function logCompactRevision(out: Outbox, revision: number): void {
@@ -176,18 +194,28 @@ function logCompactRevision(out: Outbox, revision: number): void {
 export const learnerField = (config: MemberConfig, who: string, isLearner: boolean): Readonly<Record<string, Plain>> =>
   versionRules(config).logsBootstrap ? { [`${who}-is-learner`]: isLearner } : {};
 
-/** After the core: the members that are known already, the store, the quota, and that it starts. */
-export function logStores(m: Parts): void {
+const knownVersion = (m: Found): string | undefined => (knownDatabase(m, 0) ?? m.machine.cluster).version?.replace(/\.\d+$/, '');
+
+/** The members and the version that are known before the log is applied. */
+function logKnownCluster(m: Found): void {
   const { config, out, machine } = m;
-  const { kv, cluster } = machine;
+  const members = knownDatabase(m, 0)?.members ?? machine.cluster.list().map((member) => ({ ...member, id: formatId(member.id) }));
   const ids = { 'cluster-id': formatId(m.clusterId), 'local-member-id': formatId(m.self) };
-  const version = cluster.version?.replace(/\.\d+$/, '');
+  const version = knownVersion(m);
   if (version !== undefined) out.log('enabled-capabilities', { 'cluster-version': version });
-  for (const { id, peerUrls, isLearner } of cluster.list()) {
-    const peer = { 'recovered-remote-peer-id': formatId(id), 'recovered-remote-peer-urls': peerUrls };
+  for (const { id, peerUrls, isLearner } of members) {
+    const peer = { 'recovered-remote-peer-id': id, 'recovered-remote-peer-urls': peerUrls };
     out.log('recovered-member', { ...ids, ...peer, ...learnerField(config, 'recovered-remote-peer', isLearner) });
   }
   if (version !== undefined) out.log('version-from-store', { 'cluster-version': version });
+}
+
+/** After the core: the store, the quota, and that it starts. */
+export function logStores(m: Parts): void {
+  const { config, out } = m;
+  const { kv } = m.machine;
+  const version = knownVersion(m);
+  if (!versionRules(config).logsBootstrap) logKnownCluster(m);
   out.log('simple-token');
   logCompactRevision(out, kv.finishedCompactRevision);
   if (versionRules(config).hasNewMethods) out.log('kvstore-restored', { 'current-rev': kv.currentRevision });

@@ -16,6 +16,7 @@ import { folderDisk } from '#wal/folder-disk.ts';
 import { promoteFor } from '#etcd/cluster/member-changes.ts';
 import { digestOf, restoreParts, saveParts } from '#etcd/member/checkpoint.ts';
 import type {
+  DatabaseFacts,
   InboxItem,
   Inspection,
   MemberConfig,
@@ -54,6 +55,8 @@ export class Member {
   #halted = false;
   /** The membership that the world was told last, and what had changed in it by then. */
   #told: { readonly cluster: Membership; readonly changes: number } | undefined;
+  /** What the facts of the database rested on when the world was told them last. */
+  #toldOfDatabase: (Pick<DatabaseFacts, 'snapshotIndex' | 'version'> & Pick<Parts['machine'], 'confState'>) | undefined;
 
   private constructor(parts: Parts) {
     this.#parts = parts;
@@ -79,7 +82,9 @@ export class Member {
   /** Brings back a member from {@link save}'s bytes, on a disk as it was then. @throws DecodeError */
   static restore(config: MemberConfig, info: StartInfo, disk: Disk, bytes: Bytes, blocks?: readonly Bytes[]): Member {
     const member = new Member(restoreParts(config, info, folderDisk(disk, config.folder), bytes, blocks));
-    member.#toldCluster(); // the world knows it already
+    // The world knows both already.
+    member.#toldCluster();
+    member.#toldDatabase();
     return member;
   }
 
@@ -145,11 +150,13 @@ export class Member {
     const { halt } = m;
     const wakeAt = halt === undefined ? nextWake(m) : undefined;
     const cluster = this.#toldCluster();
+    const database = this.#toldDatabase();
     return {
       wakeAt,
       ...m.out.take(),
       status: statusOf(m),
       ...(cluster === undefined ? {} : { cluster }),
+      ...(database === undefined ? {} : { database }),
       ...(halt === undefined ? {} : { halt }),
     };
   }
@@ -160,6 +167,17 @@ export class Member {
     if (this.#told?.cluster === cluster && this.#told.changes === cluster.changes) return undefined;
     this.#told = { cluster, changes: cluster.changes };
     return remoteView(this.#parts);
+  }
+
+  /** The same of the database. Each change of members that is applied makes another `confState`, a refused one too. */
+  #toldDatabase(): DatabaseFacts | undefined {
+    const { cluster, confState, appliedIndex: applied } = this.#parts.machine;
+    const { snapshotIndex } = this.#parts.loop;
+    const { version } = cluster;
+    const told = this.#toldOfDatabase;
+    if (told?.confState === confState && told.version === version && told.snapshotIndex === snapshotIndex) return undefined;
+    this.#toldOfDatabase = { confState, version, snapshotIndex };
+    return { applied, snapshotIndex, members: remoteView(this.#parts).members, removed: cluster.removed().map(formatId), version };
   }
 }
 

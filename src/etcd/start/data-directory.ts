@@ -75,10 +75,9 @@ export function recover(config: MemberConfig, disk: Disk, out: Outbox): Stored {
   if (breaks(config, 'revision-regression')) forgetNewestRevision(machine.kv.state());
   const log = new MemoryStorage();
   if (file !== undefined) log.applySnapshot({ ...mark, confState: machine.confState, data: EMPTY_BYTES });
-  if (file === undefined) out.log('no-snapshot');
-  else logRecovered(config, out, machine, file.data.length);
   // A snapshot is only taken of what is committed, also where the hard state that says so was not written again.
   const state = { ...opened.state, commit: logIndex(Math.max(opened.state.commit, mark.index)) };
+  logRecovered(config, out, machine, state.commit, file?.data.length);
   if (!config.forceNewCluster) {
     storageOf(state, opened.entries, log);
     return { wal: opened.wal, log, machine, isFresh: false, entries: opened.entries.length };

@@ -17,7 +17,7 @@ import type { MemberConfig } from '#etcd/contract/step.ts';
 import { bootstrapMembers, type ClusterId } from '#etcd/contract/ids.ts';
 import { decodeImage, encodeImage } from '#etcd/snapshot/image.ts';
 import { Membership, type ClusterMember } from '#etcd/state/membership.ts';
-import type { StateMachine } from '#etcd/state/parts.ts';
+import { OLDEST_STORAGE, type StateMachine } from '#etcd/state/parts.ts';
 import { decodeSnapshotFile, encodeDatabase } from '#etcd/snapshot/file.ts';
 import { identityOfNew, StartError } from '#etcd/start/checks.ts';
 
@@ -92,7 +92,8 @@ export function restoreSnapshot(file: Bytes, config: MemberConfig, options: Rest
   for (const member of members) cluster.put(member);
   const mark = { index: logIndex(members.length), term: term(1) };
   const confState = { ...EMPTY_CONF_STATE, voters: members.map(({ id }) => id) };
-  const data = encodeImage({ ...machine, cluster, confState, appliedIndex: mark.index, appliedTerm: mark.term });
+  const restored = { ...machine, cluster, confState, appliedIndex: mark.index, appliedTerm: mark.term };
+  const data = encodeImage(restored);
   const disk = new MemoryDisk();
   const wal = Wal.create(disk, { nodeId: self, clusterId }, config.walSegmentBytes);
   const { entries, hardState } = bootstrapOf(config);
@@ -104,7 +105,9 @@ export function restoreSnapshot(file: Bytes, config: MemberConfig, options: Rest
     const bytes = disk.read(name);
     return bytes === undefined ? [] : [{ name, bytes }];
   });
-  const database = encodeDatabase(data, snapshot.databaseBytes);
+  // The database keeps its storage version, while the new cluster has no version yet.
+  if ((machine.cluster.version ?? '') > OLDEST_STORAGE) cluster.version = machine.cluster.version;
+  const database = encodeDatabase(cluster.version === undefined ? data : encodeImage(restored), snapshot.databaseBytes);
   return { type: 'restored', files, database, clusterId, members, revision };
 }
 

@@ -18,13 +18,13 @@ import { Tokens } from '#auth/tokens.ts';
 import { IDLE } from '#etcd/state/backend.ts';
 import { Calls } from '#etcd/state/calls.ts';
 import type { MemberConfig, StartInfo } from '#etcd/contract/step.ts';
-import { logBegin, logBootstrap, logListeners, logStores } from '#etcd/logging/start-log.ts';
+import { logBegin, logBootstrap, logConsistentIndex, logListeners, logStores } from '#etcd/logging/start-log.ts';
 import { formatId } from '#etcd/contract/ids.ts';
 import { InnerCalls } from '#etcd/state/inner-calls.ts';
 import { STOP_DELAY_MICROS } from '#etcd/cluster/peer-notice.ts';
 import { Metrics } from '#etcd/state/metrics.ts';
 import type { Outbox } from '#etcd/state/outbox.ts';
-import { loopOf, machineOf, partsOf, type LoopState, type Parts, type StateMachine } from '#etcd/state/parts.ts';
+import { loopOf, machineOf, OLDEST_STORAGE, partsOf, type LoopState, type Parts, type StateMachine } from '#etcd/state/parts.ts';
 import { Peers } from '#etcd/state/peers.ts';
 import { Proposals } from '#etcd/state/proposals.ts';
 import { freshChecks } from '#etcd/cluster/corruption-check.ts';
@@ -124,9 +124,18 @@ function refuseBootstrap(out: Outbox, error: string): never {
   throw new StartError(error);
 }
 
+function checkStorageVersion(config: MemberConfig, { migratedTo }: StartInfo, out: Outbox): void {
+  const { hasStorageVersion, clusterVersion } = versionRules(config);
+  if (!hasStorageVersion || migratedTo === undefined || [OLDEST_STORAGE, clusterVersion].includes(migratedTo)) return;
+  const error = `version "${migratedTo}" is not supported`;
+  out.log('schema-invalid', { error });
+  refuseBootstrap(out, error);
+}
+
 /** Starts a member on its disk. @throws StartError when etcd would refuse to start */
 export function startParts(config: MemberConfig, info: StartInfo, disk: Disk, out: Outbox): Parts {
   logBegin(config, out, hasWal(disk));
+  checkStorageVersion(config, info, out);
   const { wal, log, machine, isFresh, entries } = hasWal(disk) ? recover(config, disk, out) : begin(config, info, disk);
   const { version } = machine.cluster;
   if (version !== undefined && isOlder(versionRules(config).serverVersion, version)) throw new StartError(OLDER_THAN_CLUSTER);
@@ -137,26 +146,22 @@ export function startParts(config: MemberConfig, info: StartInfo, disk: Disk, ou
     }
     out.log('v2-check-skipped');
   }
-  // The directory may be another one than the last process had.
-  const { before } = info;
-  const isSameLog =
-    !isFresh &&
-    !config.forceNewCluster &&
-    before?.id === wal.metadata.nodeId &&
-    before.applied >= machine.appliedIndex &&
-    before.applied <= log.lastIndex();
-  const learners = isSameLog ? before.learners : machine.cluster.list().filter(({ isLearner }) => isLearner).length;
+  const members: readonly { readonly isLearner: boolean }[] = info.database?.members ?? machine.cluster.list();
+  const learners = members.filter(({ isLearner }) => isLearner).length;
   if (versionRules(config).countsLearnersAtStart && learners > config.learnersMax)
     refuseBootstrap(out, 'membership: too many learner members in cluster');
   machine.kv.interruptCompactions();
   if (!isFresh) lookUpCluster(machine.v2);
-  logBootstrap(config, out, machine.appliedIndex);
   const known = wal.metadata;
   const id = known.nodeId;
   out.clusterId = known.clusterId;
   const { hardState } = log.initialState();
-  if (isFresh) out.log('starting-local-member', { 'local-member-id': formatId(id), 'cluster-id': formatId(known.clusterId) });
-  else {
+  const found = { config, info, out, machine, self: id, clusterId: known.clusterId };
+  if (isFresh) {
+    logConsistentIndex(config, out, 0);
+    logBootstrap(found);
+    out.log('starting-local-member', { 'local-member-id': formatId(id), 'cluster-id': formatId(known.clusterId) });
+  } else {
     if (versionRules(config).logsBootstrap) out.log('bootstrapping-wal');
     out.log('restarting-local-member', {
       'cluster-id': formatId(known.clusterId),
@@ -170,6 +175,7 @@ export function startParts(config: MemberConfig, info: StartInfo, disk: Disk, ou
       term: hardState.term,
       commit: hardState.commit,
     });
+    logBootstrap(found);
   }
   if (versionRules(config).logsBootstrap) out.log('bootstrapped');
   const loop = freshLoop(config, info, machine);

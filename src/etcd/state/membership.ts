@@ -88,6 +88,11 @@ export class Membership {
     return this.#members.size;
   }
 
+  /** Ascending. */
+  removed(): readonly NodeId[] {
+    return [...this.#removed].sort(compareIds);
+  }
+
   isRemoved(id: NodeId): boolean {
     return this.#removed.has(id);
   }
@@ -113,7 +118,7 @@ export class Membership {
     const members = this.list();
     w.varint(members.length);
     for (const member of members) writeMember(w, member);
-    const removed = [...this.#removed].sort(compareIds);
+    const removed = this.removed();
     w.varint(removed.length);
     for (const id of removed) w.u64(id);
     w.text(`${this.version ?? ''}${this.downgradeTo === undefined ? '' : `${DOWNGRADE_MARK}${this.downgradeTo}`}`);

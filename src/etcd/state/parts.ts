@@ -16,7 +16,7 @@ import type { Wal } from '#wal/wal.ts';
 import type { WatchableStore } from '#mvcc/watch/watchable-store.ts';
 import type { CorruptionChecks } from '#etcd/state/corruption.ts';
 import type { Calls } from '#etcd/state/calls.ts';
-import type { CallId, Halt, InboxItem, MemberConfig, StartInfo } from '#etcd/contract/step.ts';
+import type { DatabaseFacts, CallId, Halt, InboxItem, MemberConfig, StartInfo } from '#etcd/contract/step.ts';
 import type { ClusterId } from '#etcd/contract/ids.ts';
 import type { Alarms } from '#etcd/state/alarms.ts';
 import type { AuthStore } from '#auth/auth-store.ts';
@@ -288,3 +288,8 @@ export function storageVersion(m: Parts): string | undefined {
 
 /** The cluster version that a leader sets. */
 export const clusterVersion = (m: Parts): string => versionRules(m.config).clusterVersion;
+
+/** What a member of 3.6 found in its database at its start, if the entry at `index` had been applied to that. */
+export function knownDatabase({ config, info: { database } }: Pick<Parts, 'config' | 'info'>, index: number): DatabaseFacts | undefined {
+  return versionRules(config).startsFromDatabase && database !== undefined && index <= database.applied ? database : undefined;
+}

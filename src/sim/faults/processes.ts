@@ -3,13 +3,13 @@
  * Each assumes that it was checked to be possible.
  */
 
-import type { Halt, MemberConfig, RemoteCluster, StartInfo } from '#etcd/contract/step.ts';
+import type { Halt, MemberConfig, RemoteCluster } from '#etcd/contract/step.ts';
 import type { CrashPoint } from '#etcd/contract/crash-points.ts';
 import type { EventId } from '#kernel/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { lossOfPower, settleFate } from '#sim/faults/disks.ts';
 import { releaseClient, releaseMember } from '#sim/clients/delivery.ts';
-import { memberTime, SOUND_DISK, wallOffset, type Slot } from '#sim/state/slot.ts';
+import { databaseIn, memberTime, SOUND_DISK, wallOffset, type Slot } from '#sim/state/slot.ts';
 import type { DiskFate } from '#sim/state/node-host.ts';
 import { refusePeers } from '#sim/network/peer-tls.ts';
 import { loseInbound, reportLoss, sendBreak } from '#sim/network/sending.ts';
@@ -28,6 +28,7 @@ export function startMember(core: WorldCore, slot: Slot, cause: EventId, config:
   slot.startedAs = ++core.starts;
   core.routes.clear();
   const event = core.events.emit('member-started', nowOf(core), cause, { member: slot.actor, incarnation: slot.incarnation });
+  const { versionAt: _versionAt, ...stored } = databaseIn(slot);
   slot.info = {
     actor: slot.actor,
     nextEvent: slot.nextEvent,
@@ -36,16 +37,9 @@ export function startMember(core: WorldCore, slot: Slot, cause: EventId, config:
     ...wallOffset(slot),
     cause: event,
     remote: remoteOf(core, slot, config),
-    ...lastApplied(slot),
+    ...stored,
   };
   slot.ops.push({ type: 'start', config, info: slot.info });
-}
-
-function lastApplied({ status, cluster }: Slot): Pick<StartInfo, 'before'> {
-  if (status === undefined || cluster === undefined) return {};
-  return {
-    before: { id: status.id, applied: status.applied, learners: cluster.members.length - status.voters.length },
-  };
 }
 
 /**
@@ -97,6 +91,7 @@ export function wipeMember(core: WorldCore, slot: Slot, cause: EventId): void {
   slot.life = 'dead';
   slot.disk = SOUND_DISK;
   slot.begun = [];
+  slot.databases = {};
   slot.cluster = undefined;
 }
 

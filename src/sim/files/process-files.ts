@@ -8,6 +8,7 @@ import { restoreDirectory } from '#sim/files/restore-directory.ts';
 import { folderOf, isMemberPath, MEMBER_FOLDER, memberPath, readForProgram } from '#sim/files/member-files.ts';
 import { snapshotAnswer } from '#sim/files/snapshot-requests.ts';
 import { isRunning, nowOf, type WorldCore } from '#sim/state/world-core.ts';
+import { storageAnswer } from '#sim/files/storage-version.ts';
 
 /** A request with absolute paths. */
 export const absolute = (request: PlainFileRequest, cwd: string): PlainFileRequest =>
@@ -52,8 +53,9 @@ export function doFile(
     client.between.push({ process: process.name, event: { type: 'file', file: effect.file, answer: restored }, cause });
     return;
   }
-  if (effect.request.type === 'snapshot-status') {
-    const status = snapshotAnswer(core, { ...effect.request, path: resolvePath(effect.request.path, cwd) });
+  if (effect.request.type === 'snapshot-status' || effect.request.type === 'storage-version') {
+    const asked = { ...effect.request, path: resolvePath(effect.request.path, cwd) };
+    const status = asked.type === 'snapshot-status' ? snapshotAnswer(core, asked) : storageAnswer(core, asked);
     client.between.push({ process: process.name, event: { type: 'file', file: effect.file, answer: status }, cause });
     return;
   }

@@ -4,7 +4,7 @@
  */
 
 import type { CrashPoint } from '#etcd/contract/crash-points.ts';
-import type { Halt, InboxItem, MemberConfig, MemberStatus, RemoteCluster, StartInfo } from '#etcd/contract/step.ts';
+import type { DatabaseFacts, Halt, InboxItem, MemberConfig, MemberStatus, RemoteCluster, StartInfo } from '#etcd/contract/step.ts';
 import { HOME, resolvePath } from '#ctl/file-request.ts';
 import type { LatencyRange } from '#ctl/world-command.ts';
 import { simTime, type SimTime } from '#kernel/brand.ts';
@@ -53,6 +53,12 @@ export const SOUND_DISK: SlotDisk = { full: false, failFsync: false, tear: undef
  */
 export const FROZEN_INBOX_MAX = 4096;
 
+/** What is known of the database in a data directory. */
+export interface StoredDatabase extends Pick<StartInfo, 'database' | 'migratedTo'> {
+  /** The applied index at which the cluster's version became what it is. */
+  readonly versionAt?: number;
+}
+
 export interface Slot {
   readonly actor: number;
   readonly name: string;
@@ -62,6 +68,8 @@ export interface Slot {
   directories: string[];
   /** Those of them that hold a log: a member was begun or restored there, and the disk not wiped since. */
   begun: string[];
+  /** By data directory. Absent in older checkpoints. */
+  databases?: Readonly<Record<string, StoredDatabase>>;
   /** How often it was started on a restored directory, or with `--force-new-cluster`. Absent in older checkpoints. */
   restores?: number;
   /** The world's count of starts when it was started last; 0 if never. */
@@ -114,6 +122,7 @@ const slotFrom = (from: Slot): Slot => ({
   config: from.config,
   directories: from.directories,
   begun: from.begun,
+  databases: from.databases ?? {},
   restores: from.restores ?? 0,
   startedAs: from.startedAs,
   cluster: from.cluster,
@@ -195,6 +204,19 @@ export const canComeBack = (slot: Slot): boolean =>
 /** Its process has begun or taken up its data directory. */
 export function noteBegun(slot: Slot): void {
   if (!isBegun(slot)) slot.begun.push(directoryOf(slot));
+}
+
+export const databaseIn = (slot: Slot, directory = directoryOf(slot)): StoredDatabase => slot.databases?.[directory] ?? {};
+
+export function setDatabase(slot: Slot, stored: StoredDatabase, directory = directoryOf(slot)): void {
+  slot.databases = { ...slot.databases, [directory]: stored };
+}
+
+/** Its process tells of its database. While it applies its log again, it knows less than the one before it. */
+export function noteDatabase(slot: Slot, database: DatabaseFacts): void {
+  const { database: before, versionAt = 0 } = databaseIn(slot);
+  if (database.applied >= (before?.applied ?? 0))
+    setDatabase(slot, { database, versionAt: database.version === before?.version ? versionAt : database.applied });
 }
 
 /** What the member's clock shows at a world time. */

@@ -9,17 +9,18 @@ import type { LaunchFlags, LaunchSettings } from '#ctl/launch.ts';
 import type { WorldCommand } from '#ctl/world-command.ts';
 import type { MemberConfig, RemoteMember } from '#etcd/contract/step.ts';
 import type { EventId } from '#kernel/brand.ts';
-import { releaseOf, type Profile } from '#kernel/profile.ts';
+import { isFrom, releaseOf, type Profile } from '#kernel/profile.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { refusePort, type PortKind } from '#sim/network/secure.ts';
 import { listensAt } from '#sim/state/endpoint.ts';
 import { settleFate } from '#sim/faults/disks.ts';
 import { startMember } from '#sim/faults/processes.ts';
 import { dataDirectory, filesOf, folderOf } from '#sim/files/member-files.ts';
-import { createSlot, directoryOf, isBegun, type Slot } from '#sim/state/slot.ts';
+import { createSlot, directoryOf, isBegun, setDatabase, type Slot } from '#sim/state/slot.ts';
 import { leaderSlot, resolveTargets } from '#sim/state/names.ts';
 import { memberConfig, otherPort, placeOf } from '#sim/run/options.ts';
 import { addSlot, findClient, isRunning, type WorldCore } from '#sim/state/world-core.ts';
+import { storageAnswer } from '#sim/files/storage-version.ts';
 
 /** Machines in a world. */
 export const SLOTS_MAX = 9;
@@ -83,10 +84,14 @@ function startIn(core: WorldCore, slot: Slot, config: MemberConfig, cause: Event
   if (!slot.directories.includes(directory)) slot.directories.push(directory);
   const folder = folderOf(slot, directory);
   const files = filesOf(core.files, directory);
+  if (config.forceNewCluster || !slot.begun.includes(directory)) setDatabase(slot, {}, directory);
   if (files !== undefined) {
+    const stored = isFrom(config.profile, '3.6') ? storageAnswer(core, { path: directory }) : undefined;
+    if (stored?.type === 'storage') setDatabase(slot, { migratedTo: stored.version }, directory);
     core.files.do({ type: 'remove', path: directory, recursive: true });
     settleFate(slot);
     slot.ops.push({ type: 'files', folder, files });
+    if (!slot.begun.includes(directory)) slot.begun.push(directory); // also if the process refuses to start on it
   }
   if (files !== undefined || config.forceNewCluster) slot.restores = (slot.restores ?? 0) + 1;
   slot.config = { ...config, folder, forceNewCluster: false };

@@ -23,7 +23,7 @@ import { deliver } from '#sim/clients/delivery.ts';
 import { haltMember, startMember } from '#sim/faults/processes.ts';
 import { canonicalCommand } from '#sim/run/command-schema.ts';
 import { toGrid } from '#sim/state/links.ts';
-import { memberTime, noteBegun, reseedSlot, wallOffset, worldTime, type Slot } from '#sim/state/slot.ts';
+import { memberTime, noteBegun, noteDatabase, reseedSlot, wallOffset, worldTime, type Slot } from '#sim/state/slot.ts';
 import type { MemberResult, MemberWork } from '#sim/state/node-host.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import { COMMANDS_MAX, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
@@ -355,6 +355,7 @@ export class World {
     if (cluster !== undefined) slot.cluster = cluster;
     if (status.id === NO_NODE) return; // it could not start: nobody knows what it is
     noteBegun(slot);
+    if (output.database !== undefined && output.halt?.type !== 'start') noteDatabase(slot, output.database);
     const before = slot.status?.id;
     if (before !== undefined && before !== status.id && slotById.get(before) === slot) slotById.delete(before); // it began anew as another
     slot.status = status;

@@ -38,16 +38,19 @@ it('a stop and a new start have their lines', () => {
   const lab = labWith();
   const first = logAfter(lab, STOP);
   expect(first).toMatch(/"added member"[^]*stopped insecure grpc server due to error[^]*http: Server closed/);
-  expect(logAfter(lab, start())).toMatch(/Bootstrapping WAL from snapshot[^]*ignore already added member/);
+  const second = logAfter(lab, start());
+  expect(second).toMatch(/consistentIndex","index":4[^]*recovered v3 backend[^]*Bootstrapping WAL from snapshot[^]*member from store/);
+  expect(second).toMatch(/version from store[^]*bootstrapping raft[^]*ignore already added member[^]*"from":"3.6","to":"3.6"/);
+  expect(second).not.toMatch(/to_be_decided|updated storage version/);
   expect(logAfter(lab, learner(1))).toContain('"added member"');
 });
 
 it('learners that are in no snapshot count at a start, and refused ones do not', () => {
   const lab = labWith('--max-learners 2');
-  lab.line(`${learner(1)}; ${learner(2)}; ${learner(3)}; ${STOP}`);
+  lab.line(`${learner(1)}; ${learner(2)}; ${learner(3)}; ${STOP}; ${start('--data-dir other')}; ${STOP}`);
   for (const _ of [1, 2])
     expect(logAfter(lab, start())).toContain('"bootstrap failed","error":"membership: too many learner members in cluster"');
-  expect(lab.line(`${start('--max-learners 2')}; etcdctl member list | wc -l`).stdout).toBe('3\n');
+  for (const max of [2, 3]) expect(lab.line(`${start(`--max-learners ${max}`)}; etcdctl member list | wc -l; ${STOP}`).stdout).toBe('3\n');
 });
 
 it('a learner that is behind is not promoted', () => {
@@ -67,13 +70,13 @@ it('keys of v2 in a snapshot keep a member from starting, unless the check is sk
   expect(lab.line('etcdctl get k').stdout).toBe('k\n4\n');
 });
 
-it('a leader warns of a newer member', () => {
+it('a leader warns of a newer member, again and again', () => {
   const lab = labWith('', '3.5');
   lab.line(`eval "$(${learner(1)} | grep ^ETCD | sed 's/^/export /')"`);
   lab.line('etcd --listen-peer-urls http://127.0.0.1:12380 --{listen,advertise}-client-urls=http://127.0.0.1:12379 2> other & sleep 3');
   expect(logAfter(lab, STOP)).not.toContain('higher-versioned');
   expect(logAfter(lab, 'play restart l1 --etcd 3.6; sleep 9')).toMatch(
-    /leader found higher-versioned member.*"remote-member-version":"3.6.14"/,
+    /(?:leader found higher-versioned member.*"remote-member-version":"3.6.14"[^]*){2}/,
   );
 });
 
@@ -103,4 +106,36 @@ it.each([
   const lab = labWith('', profile);
   expect(lab.line('ETCD_CLIENT_DEBUG=warn etcdctl get a --rev 99').stderr.includes('"method":"/etcdserverpb.KV/Range"')).toBe(isNamed);
   expect(lab.line('timeout 0.2 etcdctl check perf')[stream]).toContain('0 / 60');
+});
+
+it('a warning of etcdctl names both ends of the connection, if there was one', () => {
+  const { stderr } = labWith().line('export ETCD_CLIENT_DEBUG=warn; etcdctl get a --rev 99; etcdctl --endpoints :2380 get a');
+  expect(stderr).toMatch(/"peer":"Peer\{Addr: '127.0.0.1:2379', LocalAddr: '127.0.0.1:\d+', AuthInfo: 'insecure'\}","method"/);
+  expect(stderr).toMatch(/"Peer\{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>\}".*latest balancer error: connection error/);
+});
+
+const migrate = (lab: ShellLab, to: string, dir = 'default.etcd'): string =>
+  lab.line(`etcdutl migrate --data-dir ${dir} --target-version ${to}`).stderr;
+
+it('migrate takes a stopped member back by force, or once a snapshot covers the entries of 3.6', () => {
+  const lab = labWith();
+  expect(migrate(lab, '3.5')).toContain('play kill default');
+  lab.line(STOP);
+  expect(migrate(lab, '3.6')).toContain('up-to-date');
+  expect(migrate(lab, '3.5')).toContain('Error: cannot downgrade storage, WAL contains newer entries');
+  expect(migrate(lab, '3.5 --force')).toMatch(/trying with force[^]*\twarn\t.*forcefully cleared storage version/);
+  expect(migrate(lab, '3.5')).toContain('up-to-date');
+  expect(logAfter(lab, `${start('--snapshot-count 2')}; ${STOP}`)).toContain('"new-storage-version":"3.6.0"');
+  expect(migrate(lab, '3.5')).toContain('updated storage version');
+  expect(logAfter(lab, start())).toContain('Skipping snapshot backend');
+});
+
+it.each(['default.etcd', 'restored'])('%s does not start once it was forced to 3.7', (dir) => {
+  const lab = labWith();
+  lab.line(`etcdctl snapshot save a; etcdutl snapshot restore a --data-dir restored; ${STOP}`);
+  expect(migrate(lab, '3.6', dir)).toContain('up-to-date');
+  expect(migrate(lab, '3.7 --force', dir)).toContain('forcefully set storage version');
+  expect(logAfter(lab, start(`--data-dir ${dir}`))).toMatch(/Failed to validate schema.*3\.7\.0[^]*bootstrap failed/);
+  expect(migrate(lab, '3.6 --force', dir)).toContain('forcefully set storage version');
+  expect(logAfter(lab, start(`--data-dir ${dir}`))).toContain('ready to serve');
 });

@@ -1,0 +1,54 @@
+/** The storage version of a data directory, as `etcdutl migrate` reads and sets it. */
+
+import { fileFailure, type FileAnswer, type StorageRequest } from '#ctl/file-request.ts';
+import { versionRules } from '#etcd/contract/versions.ts';
+import { decodeSnapshotFile, encodeDatabase } from '#etcd/snapshot/file.ts';
+import { decodeImage, encodeImage } from '#etcd/snapshot/image.ts';
+import { OLDEST_STORAGE } from '#etcd/state/parts.ts';
+import { DecodeError } from '#kernel/codec.ts';
+import { DATABASE, memberPath } from '#sim/files/member-files.ts';
+import { databaseIn, directoryOf, setDatabase } from '#sim/state/slot.ts';
+import { isRunning, type WorldCore } from '#sim/state/world-core.ts';
+
+const invalid = (message: string): FileAnswer => ({ type: 'error', code: 'EINVAL', message });
+
+/** The path is absolute. */
+export function storageAnswer(core: WorldCore, { path, set }: Omit<StorageRequest, 'type'>): FileAnswer {
+  const place = memberPath(core, path);
+  if (place === undefined) return ofRestored(core, `${path}/${DATABASE}`, set);
+  const { slot, within } = place;
+  if (within !== '') return fileFailure('ENOENT');
+  // Deviation: etcdutl waits for the lock of the file.
+  if (isRunning(slot) && directoryOf(slot) === path) return invalid(`${slot.name} has its database open: play kill ${slot.name} first`);
+  const stored = databaseIn(slot, path);
+  if (set !== undefined) {
+    setDatabase(slot, { ...stored, migratedTo: set }, path);
+    return { type: 'done' };
+  }
+  const { database, migratedTo, versionAt = 0 } = stored;
+  const ofCluster = database === undefined ? versionRules(slot.config).clusterVersion : (database.version ?? '');
+  const version = ofCluster > OLDEST_STORAGE ? ofCluster : OLDEST_STORAGE;
+  return {
+    type: 'storage',
+    version: migratedTo ?? version,
+    logVersion: versionAt > (database?.snapshotIndex ?? 0) ? version : OLDEST_STORAGE,
+  };
+}
+
+/** A directory that no member has started on: its database has the storage version in place of the cluster's. */
+function ofRestored(core: WorldCore, path: string, set: string | undefined): FileAnswer {
+  const file = core.files.do({ type: 'read', path });
+  const config = core.slots[0]?.config;
+  if (file.type !== 'data' || config === undefined) return file;
+  const read = decodeSnapshotFile(file.data, true);
+  if (read.type === 'error') return invalid(read.message);
+  try {
+    const machine = decodeImage(read.image, config);
+    if (set === undefined) return { type: 'storage', version: machine.cluster.version ?? OLDEST_STORAGE, logVersion: OLDEST_STORAGE };
+    machine.cluster.version = set;
+    return core.files.do({ type: 'write', path, data: encodeDatabase(encodeImage(machine), read.databaseBytes), append: false }, core.now);
+  } catch (error) {
+    if (error instanceof DecodeError) return invalid('invalid database');
+    throw error;
+  }
+}
