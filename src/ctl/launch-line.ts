@@ -60,6 +60,7 @@ function serverFlags(s: LaunchServerSettings): readonly (readonly [string, strin
     ['experimental-compaction-sleep-interval', time(s.compactionSleepMicros)],
     ['experimental-warning-apply-duration', time(s.warningApplyMicros)],
     ['experimental-stop-grpc-service-on-defrag', s.stopGrpcOnDefrag],
+    ['listen-metrics-urls', s.metricsUrls],
     ['experimental-txn-mode-write-with-shared-buffer', s.sharedTxnBuffer],
     ['feature-gates', s.memberLocalAddr === undefined ? undefined : `SetMemberLocalAddr=${s.memberLocalAddr}`],
     ['v2-deprecation', s.skipV2Check === true ? 'write-only-skip-check' : undefined],

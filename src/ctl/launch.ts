@@ -44,6 +44,7 @@ export interface LaunchServerSettings {
   readonly initialCorruptCheck?: boolean;
   readonly corruptCheckMicros?: number;
   readonly stopGrpcOnDefrag?: boolean;
+  readonly metricsUrls?: string;
   readonly sharedTxnBuffer?: boolean;
   readonly memberLocalAddr?: boolean;
   readonly skipV2Check?: boolean;

@@ -43,6 +43,7 @@ const SETTINGS: Readonly<Record<string, readonly [keyof LaunchServerSettings, Ki
   'experimental-enable-lease-checkpoint-persist': ['leaseCheckpointPersist', 'switch'],
   'experimental-initial-corrupt-check': ['initialCorruptCheck', 'switch'],
   'experimental-corrupt-check-time': ['corruptCheckMicros', 'time'],
+  'listen-metrics-urls': ['metricsUrls', 'text'],
   'experimental-stop-grpc-service-on-defrag': ['stopGrpcOnDefrag', 'switch'],
   'experimental-txn-mode-write-with-shared-buffer': ['sharedTxnBuffer', 'switch'],
   'set-member-local-addr': ['memberLocalAddr', 'switch'],

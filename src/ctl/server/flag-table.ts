@@ -27,19 +27,20 @@ const MEANT: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds('duration', 'experimental-compaction-sleep-interval experimental-warning-apply-duration'),
   ...kinds('string', 'cert-file key-file trusted-ca-file peer-cert-file peer-key-file peer-trusted-ca-file'),
   ...kinds('bool', 'client-cert-auth auto-tls peer-client-cert-auth peer-auto-tls'),
-  ...kinds('string', 'discovery discovery-fallback discovery-srv discovery-srv-name'),
+  ...kinds('string', 'discovery discovery-fallback discovery-srv discovery-srv-name log-level log-format'),
+  ...kinds('urls', 'listen-metrics-urls'),
 ]);
 
 /** Flags that change nothing here: there are no revoked certificates, no proxies and no log files. */
 const IDLE: ReadonlyMap<string, FlagKind> = new Map([
   ...kinds('string', 'wal-dir cors host-whitelist cipher-suites auth-token discovery-proxy'),
-  ...kinds('string', 'proxy log-level log-outputs log-format logger log-package-levels log-rotation-config-json metrics'),
+  ...kinds('string', 'proxy log-outputs logger log-package-levels log-rotation-config-json metrics'),
   ...kinds('string', 'client-crl-file client-cert-allowed-hostname client-cert-file client-key-file'),
   ...kinds('string', 'peer-cert-allowed-cn peer-cert-allowed-hostname peer-crl-file'),
   ...kinds('string', 'peer-client-cert-file peer-client-key-file tls-min-version tls-max-version experimental-enable-v2v3 v2-deprecation'),
   ...kinds('string', 'backend-bbolt-freelist-type experimental-distributed-tracing-address'),
   ...kinds('string', 'experimental-distributed-tracing-service-name experimental-distributed-tracing-instance-id'),
-  ...kinds('urls', 'listen-metrics-urls listen-client-http-urls'),
+  ...kinds('urls', 'listen-client-http-urls'),
   ...kinds('bool', 'debug enable-pprof enable-log-rotation unsafe-no-fsync'),
   ...kinds('bool', 'initial-election-tick-advance enable-grpc-gateway socket-reuse-port socket-reuse-address'),
   ...kinds('bool', 'experimental-peer-skip-client-san-verification experimental-enable-distributed-tracing experimental-memory-mlock'),

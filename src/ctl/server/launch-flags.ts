@@ -117,6 +117,7 @@ function serverSettings(values: FlagValues): LaunchServerSettings {
     initialCorruptCheck: bool(values, 'experimental-initial-corrupt-check'),
     corruptCheckMicros: micros(values, 'experimental-corrupt-check-time'),
     stopGrpcOnDefrag: bool(values, 'experimental-stop-grpc-service-on-defrag'),
+    metricsUrls: given(values, 'listen-metrics-urls'),
     sharedTxnBuffer: bool(values, 'experimental-txn-mode-write-with-shared-buffer'),
     memberLocalAddr: bool(values, 'set-member-local-addr'),
     skipV2Check: given(values, 'v2-deprecation') === 'write-only-skip-check' || undefined,

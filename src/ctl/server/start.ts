@@ -20,9 +20,18 @@ export interface ServerLine {
   readonly fields: Readonly<Record<string, Plain>>;
 }
 
+/** `--log-level` and `--log-format`. */
+export interface LogStyle {
+  readonly level?: string | undefined;
+  readonly format?: string | undefined;
+}
+
+const styleOf = (values: FlagValues): LogStyle => ({ level: values.get('log-level'), format: values.get('log-format') });
+
 /** What a host is asked to run: a member, or the end of an attempt. */
 export interface ServerStart {
   readonly lines: readonly ServerLine[];
+  readonly style?: LogStyle;
   /** The playground's own remarks, for stderr. */
   readonly notes: readonly string[];
   readonly outcome:
@@ -67,6 +76,7 @@ export function prepare(args: readonly string[], env: Readonly<Record<string, st
     type: 'ready',
     start: {
       lines: [...lines, ...known.lines],
+      style: styleOf(values),
       notes: idleNotes(values),
       outcome: { type: 'launch', flags, discovery: discoveryOf(known.values, profile) },
     },
@@ -89,6 +99,7 @@ export function startFromFile(path: string, file: Bytes, { cwd, profile }: Place
   if (unknown.length > 0) notes.push(`etcd knows no ${unknown.slice(0, 10).join(', ')} in a configuration file and passes over it\n`);
   return {
     lines: [loadingLine(path), ...known.lines],
+    style: styleOf(values),
     notes,
     outcome: { type: 'launch', flags: launchFlags(known.values, cwd), discovery: discoveryOf(known.values, profile) },
   };

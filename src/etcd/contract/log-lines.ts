@@ -221,6 +221,7 @@ export const LOG_LINES = {
   'already-added-member': { id: 209, level: 'info', message: 'ignore already added member' },
   'snapshot-backend-skipped': { id: 210, level: 'info', message: 'Skipping snapshot backend' },
   'schema-invalid': { id: 211, level: 'error', message: 'Failed to validate schema' },
+  'serving-metrics': { id: 212, level: 'info', message: 'serving metrics' },
 } as const satisfies Readonly<Record<string, LogLine>>;
 
 export type LogLineName = keyof typeof LOG_LINES;

@@ -55,6 +55,8 @@ export interface ServerSettings {
   readonly backendBatchMicros: number;
   /** `--backend-batch-limit`, changes. */
   readonly backendBatchLimit: number;
+  /** `--listen-metrics-urls`, with commas between them. */
+  readonly metricsUrls?: string;
   /** Gate `StopGRPCServiceOnDefrag`: the member says that it does not serve while it defragments. */
   readonly stopGrpcOnDefrag?: boolean;
   /**
@@ -114,3 +116,7 @@ export function quotaOf({ quotaBackendBytes }: { readonly quotaBackendBytes: num
   if (quotaBackendBytes < 0) return Infinity;
   return quotaBackendBytes === 0 ? DEFAULT_QUOTA_BYTES : quotaBackendBytes;
 }
+
+/** Where a member serves its metrics and its health, and nothing else. */
+export const metricsUrlsOf = ({ settings }: { readonly settings?: Partial<ServerSettings> }): readonly string[] =>
+  settings?.metricsUrls?.split(',') ?? [];

@@ -54,6 +54,17 @@ function serveOthers(m: Parts, ask: Ask): void {
     if (item.method === 'POST') refuse(404, [], 'lease not found');
     else refuse(405, [], 'Method Not Allowed');
   } else if (path === '/downgrade/enabled' && versionRules(m.config).hasProbes) {
-    if (!isRefused(m, ask, 'GET')) sendWhole(m, item.id, framingOf(ask, 200, [['Content-Type', 'text/plain'], own]), 'false', event);
+    if (!isRefused(m, ask, 'GET'))
+      sendWhole(
+        m,
+        item.id,
+        framingOf(ask, 200, [['Content-Type', 'text/plain'], own]),
+        `${m.machine.cluster.downgradeTo !== undefined}`,
+        event,
+      );
+  } else if (path === '/members/hashkv') {
+    if (!isRefused(m, ask, 'GET')) refuse(400, [], 'error unmarshalling request');
+  } else if (path.startsWith('/members/promote/')) {
+    if (!isRefused(m, ask, 'POST')) refuse(404, [own], 'membership: ID not found');
   } else notFound(m, ask);
 }

@@ -25,6 +25,7 @@ import { coreOf, HELD_ITEMS_MAX, type Parts } from '#etcd/state/parts.ts';
 import { DEADLINE_EXCEEDED, onClientItem, openCall } from '#etcd/requests/dispatch.ts';
 import { serveV2 } from '#etcd/v2/routes.ts';
 import { gatewayOf, servesV2, versionRules } from '#etcd/contract/versions.ts';
+import { metricsUrlsOf } from '#etcd/contract/settings.ts';
 
 /** An HTTP request. Before this member serves, it waits. */
 export function onHttp(m: Parts, item: HttpItem): void {
@@ -38,7 +39,13 @@ export function onHttp(m: Parts, item: HttpItem): void {
     refuseTarget(m, item);
     return;
   }
-  const ask: Ask = { item, event: item.cause, path, query: cut < 0 ? '' : item.target.slice(cut), isPeer: isPeerPort(m, item) };
+  const ask: Ask = {
+    item,
+    event: item.cause,
+    path,
+    query: cut < 0 ? '' : item.target.slice(cut),
+    isPeer: cameTo(m, item, m.config.peerUrls),
+  };
   if (item.method === 'OPTIONS' && !ask.isPeer) {
     sendHead(m, item.id, { status: 200 }, 0, ask.event);
     m.out.reply({ type: 'http-body', id: item.id, body: EMPTY_BYTES, last: true }, ask.event);
@@ -47,15 +54,16 @@ export function onHttp(m: Parts, item: HttpItem): void {
   const clean = cleanPath(path);
   if (clean !== path || path === '/v3') redirect(m, ask, clean === path ? `${path}/` : clean);
   else if (ask.isPeer) servePeer(m, ask);
+  else if (cameTo(m, item, metricsUrlsOf(m.config))) serveMonitoring(m, ask, true);
   else serveClient(m, ask);
 }
 
-/** Both ports lead to this member; the request's host tells which was meant. */
-function isPeerPort(m: Parts, item: HttpItem): boolean {
+/** All ports lead to this member; the request's host tells which was meant. */
+function cameTo(m: Parts, item: HttpItem, urls: readonly string[]): boolean {
   const host = headerOf(item, 'host');
   const portOf = (text: string): string => /:(\d+)\/*$/.exec(text)?.[1] ?? '';
   const port = portOf(host);
-  return port !== '' && m.config.peerUrls.some((url) => portOf(url) === port) && !m.config.clientUrls.some((url) => portOf(url) === port);
+  return port !== '' && urls.some((url) => portOf(url) === port) && !m.config.clientUrls.some((url) => portOf(url) === port);
 }
 
 /** A path without empty, `.` and `..` segments, as Go's mux wants it. */
@@ -92,11 +100,22 @@ function refuseTarget(m: Parts, { id, cause }: HttpItem): void {
 
 function serveClient(m: Parts, ask: Ask): void {
   const { path, item, event } = ask;
-  const checks = versionRules(m.config).hasProbes && !servesV2(m.config) ? probeChecks(m, path) : undefined;
   if (/^\/v3(beta)?\//.test(path)) serveGateway(m, ask);
   else if (servesV2(m.config) && serveV2(m, ask)) return;
   else if (path === '/version') serveVersion(m, ask);
-  else if (path === '/health') {
+  else if (path === '/config/local/log' && versionRules(m.config).hasLogLevelPage) {
+    if (!isRefused(m, ask, 'PUT')) serveLogLevel(m, ask);
+  } else if (path === '/debug/vars') {
+    const body = `{\n"cmdline": ["etcd"],\n"raft.status": ${raftStatus(m)}\n}\n`;
+    sendWhole(m, item.id, framingOf(ask, 200, [['Content-Type', 'application/json; charset=utf-8']]), body, event);
+  } else serveMonitoring(m, ask, !servesV2(m.config));
+}
+
+/** Health and metrics: all that a port of `--listen-metrics-urls` has. */
+function serveMonitoring(m: Parts, ask: Ask, withProbes: boolean): void {
+  const { path, item, event } = ask;
+  const checks = withProbes && versionRules(m.config).hasProbes ? probeChecks(m, path) : undefined;
+  if (path === '/health') {
     if (!isRefused(m, ask, 'GET')) serveHealth(m, item.id, ask.query, event);
   } else if (checks !== undefined) {
     if (!isRefused(m, ask, 'GET')) serveProbe(m, item.id, checks, ask.query, event);
@@ -104,11 +123,6 @@ function serveClient(m: Parts, ask: Ask): void {
     const escaping = isGateway2(gatewayOf(m.config)) ? '; escaping=underscores' : '';
     const type: Header = ['Content-Type', `text/plain; version=0.0.4; charset=utf-8${escaping}`];
     sendWhole(m, item.id, framingOf(ask, 200, [type]), metricsText(m), event);
-  } else if (path === '/config/local/log' && versionRules(m.config).hasLogLevelPage) {
-    if (!isRefused(m, ask, 'PUT')) serveLogLevel(m, ask);
-  } else if (path === '/debug/vars') {
-    const body = `{\n"cmdline": ["etcd"],\n"raft.status": ${raftStatus(m)}\n}\n`;
-    sendWhole(m, item.id, framingOf(ask, 200, [['Content-Type', 'application/json; charset=utf-8']]), body, event);
   } else notFound(m, ask);
 }
 

@@ -13,7 +13,7 @@ import type { LogLineName } from '#etcd/contract/log-lines.ts';
 import { isServedSecurely, logCertificates, logTls } from '#etcd/logging/tls-log.ts';
 import type { Outbox } from '#etcd/state/outbox.ts';
 import { knownDatabase, type Parts, type StateMachine } from '#etcd/state/parts.ts';
-import { quotaOf, type ServerSettings, settingsOf } from '#etcd/contract/settings.ts';
+import { metricsUrlsOf, quotaOf, type ServerSettings, settingsOf } from '#etcd/contract/settings.ts';
 import { versionRules } from '#etcd/contract/versions.ts';
 
 /** Files of a kind that etcd keeps (`--max-snapshots`, `--max-wals`). */
@@ -104,7 +104,7 @@ function settingFields(config: MemberConfig, isInitialized: boolean): Readonly<R
     'listen-peer-urls': config.listenPeerUrls,
     'advertise-client-urls': config.clientUrls,
     'listen-client-urls': config.listenClientUrls,
-    'listen-metrics-urls': [],
+    'listen-metrics-urls': metricsUrlsOf(config),
     ...(isNewest ? { 'experimental-local-address': '' } : {}),
     cors: ['*'],
     'host-whitelist': ['*'],
@@ -259,8 +259,9 @@ export function logListeners(m: Parts): void {
     'listen-peer-urls': config.listenPeerUrls,
     'advertise-client-urls': config.clientUrls,
     'listen-client-urls': config.listenClientUrls,
-    'listen-metrics-urls': [],
+    'listen-metrics-urls': metricsUrlsOf(config),
   });
+  for (const address of metricsUrlsOf(config)) out.log('serving-metrics', { address });
   for (const url of config.listenPeerUrls) {
     out.log('serving-peers', { address: hostOf(url) });
     if (isNewer) out.log('cmux', { address: hostOf(url) });

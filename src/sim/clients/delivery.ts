@@ -135,12 +135,19 @@ function accept(core: WorldCore, slot: Slot, item: AgendaItem): void {
 /** What a client of gRPC says of a port that answers with HTTP/1. */
 const NO_GRPC = { message: 'error reading server preface: http2: frame too large', code: 1 };
 
+function speaksGrpc({ config }: Slot, endpoint: string): boolean {
+  const { peerPortHasGrpc } = versionRules(config);
+  if (peerPortHasGrpc && config.settings?.metricsUrls === undefined) return true;
+  const kind = urlAt(config, endpoint)?.kind;
+  return kind === 'peer' ? peerPortHasGrpc : kind !== 'metrics';
+}
+
 function acceptCall(core: WorldCore, slot: Slot, item: CallItem, flight: Flight): void {
   const { client, call: number } = item.id;
   const call = core.clients.get(client)?.calls.get(number);
   if (item.type === 'call' || item.type === 'http') {
     if (call === undefined) return; // cancelled before it arrived
-    if (item.type === 'call' && !versionRules(slot.config).peerPortHasGrpc && urlAt(slot.config, call.endpoint)?.kind === 'peer') {
+    if (item.type === 'call' && !speaksGrpc(slot, call.endpoint)) {
       const { from, to, sent } = flight;
       const lost = core.events.emit('message-lost', nowOf(core), sent, { from, to, sent, reason: 'dropped' });
       sendBreak(core, to, client, number, 'refused', lost, NO_GRPC);

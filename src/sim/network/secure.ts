@@ -180,7 +180,7 @@ interface Caller {
 export function greet(core: WorldCore, slot: Slot, { clock, endpoint, connection, call }: Caller): Greeting {
   if (connection === undefined) return OK;
   const at = urlAt(slot.config, endpoint);
-  const kind = at?.kind ?? 'client';
+  const kind = at?.kind === 'peer' ? 'peer' : 'client';
   const port = portFiles(slot.config, kind);
   const isSecure = at !== undefined && at.url.startsWith('https://') && hasFiles(port);
   const host = hostOf(endpoint);

@@ -33,6 +33,7 @@ const serverSettings = v.object({
   leaseCheckpointPersist: optional(v.boolean()),
   initialCorruptCheck: optional(v.boolean()),
   corruptCheckMicros: optional(micros),
+  metricsUrls: optional(text),
   stopGrpcOnDefrag: optional(v.boolean()),
   sharedTxnBuffer: optional(v.boolean()),
   memberLocalAddr: optional(v.boolean()),

@@ -4,6 +4,7 @@
  */
 
 import type { MemberConfig } from '#etcd/contract/step.ts';
+import { metricsUrlsOf } from '#etcd/contract/settings.ts';
 
 const LOCAL = new Set(['', 'localhost', '127.0.0.1', '[::1]', '0.0.0.0']);
 
@@ -22,7 +23,7 @@ function normalise(endpoint: string): string | undefined {
 export function listensAt(config: MemberConfig, endpoint: string): boolean {
   const wanted = normalise(endpoint);
   const isSecure = endpoint.startsWith('https://');
-  const urls = [...config.clientUrls, ...config.peerUrls, ...config.listenClientUrls, ...config.listenPeerUrls];
+  const urls = [...config.clientUrls, ...config.peerUrls, ...config.listenClientUrls, ...config.listenPeerUrls, ...metricsUrlsOf(config)];
   return wanted !== undefined && urls.some((url) => normalise(url) === wanted && (!isSecure || url.startsWith('https://')));
 }
 
@@ -40,15 +41,17 @@ export function urlAt(
     listenPeerUrls,
     clientUrls,
     peerUrls,
-  }: Pick<MemberConfig, 'listenClientUrls' | 'listenPeerUrls' | 'clientUrls' | 'peerUrls'>,
+    settings = {},
+  }: Pick<MemberConfig, 'listenClientUrls' | 'listenPeerUrls' | 'clientUrls' | 'peerUrls' | 'settings'>,
   endpoint: string,
-): { readonly url: string; readonly kind: 'client' | 'peer' } | undefined {
+): { readonly url: string; readonly kind: 'client' | 'peer' | 'metrics' } | undefined {
   const wanted = normalise(endpoint);
   const all = [
     ...listenClientUrls.map((url) => ({ url, kind: 'client' }) as const),
     ...listenPeerUrls.map((url) => ({ url, kind: 'peer' }) as const),
     ...clientUrls.map((url) => ({ url, kind: 'client' }) as const),
     ...peerUrls.map((url) => ({ url, kind: 'peer' }) as const),
+    ...metricsUrlsOf({ settings }).map((url) => ({ url, kind: 'metrics' }) as const),
   ];
   return all.find(({ url }) => normalise(url) === wanted);
 }

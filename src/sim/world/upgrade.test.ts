@@ -60,6 +60,7 @@ it('a downgrade that is taken back lets the version rise again', () => {
   lab.line('etcdctl downgrade enable 3.5');
   lab.pass(5000);
   expect(versions(lab)).toEqual([WAITING, WAITING, WAITING]);
+  expect(lab.line('curl -s localhost:2380/downgrade/enabled').stdout).toBe('true');
   expect(lab.line('etcdctl downgrade cancel').stdout).toBe('Downgrade cancel success, cluster version 3.5\n');
   lab.pass(5000);
   expect(versions(lab)).toEqual([NEW, NEW, NEW]);

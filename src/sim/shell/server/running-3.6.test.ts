@@ -139,3 +139,16 @@ it.each(['default.etcd', 'restored'])('%s does not start once it was forced to 3
   expect(migrate(lab, '3.6 --force', dir)).toContain('forcefully set storage version');
   expect(logAfter(lab, start(`--data-dir ${dir}`))).toContain('ready to serve');
 });
+
+it('a port for metrics has them and the health, and nothing else', () => {
+  const lab = labWith('--listen-metrics-urls http://127.0.0.1:2381');
+  const codes = lab.line("for p in metrics health readyz version; do curl -so /dev/null -w '%{http_code} ' localhost:2381/$p; done");
+  expect(codes.stdout).toBe('200 200 200 404 ');
+  expect(lab.line('etcdctl --endpoints :2381 get a').code).toBe(1);
+});
+
+it('the log has the level and the format that were asked for', () => {
+  const log = logAfter(labWith('--log-level warn --log-format console'), 'true');
+  expect(log).toMatch(/Z\twarn\tit isn't recommended.*\t\{"name": "default"\}\n[^]*Z\twarn\tsimple token/);
+  expect(log).not.toContain('info');
+});

@@ -9,7 +9,7 @@ import type { ServerCommand } from '#ctl/shell/host.ts';
 import type { LaunchFlags } from '#ctl/launch.ts';
 import { conflictText, type ServerProblem } from '#ctl/server/failure.ts';
 import type { Discovery, Registry } from '#ctl/server/discovery-flags.ts';
-import type { ServerLine } from '#ctl/server/start.ts';
+import type { LogStyle, ServerLine } from '#ctl/server/start.ts';
 import type { Pipe } from '#ctl/shell/pipe.ts';
 import { readLine, type Sink, type Streams } from '#ctl/shell/streams.ts';
 import type { Task, TaskGroup } from '#ctl/shell/task.ts';
@@ -58,6 +58,8 @@ export class ServerJobs {
   readonly #write: Write;
   readonly #beside: RunBeside;
   readonly #attached = new Map<number, Attached>();
+  /** How each command wants its log, by the streams that it writes to. */
+  readonly #styles = new WeakMap<Streams, LogStyle>();
   /** Launches that were submitted: the first words of whoever starts are kept until it is known who that is. */
   #starting = 0;
   #early: { readonly actor: number; readonly trace: Bytes }[] = [];
@@ -77,7 +79,9 @@ export class ServerJobs {
   }
 
   /** Starts a member and stays with it until its process ends. @returns its exit code */
-  *run({ start, args, streams }: ServerCommand, group: TaskGroup): Task<number, JobWait> {
+  *run({ start, args, streams: shared }: ServerCommand, group: TaskGroup): Task<number, JobWait> {
+    const streams = { ...shared };
+    this.#styles.set(streams, start.style ?? {});
     for (const line of start.lines) yield* this.#log(streams, line);
     const { outcome } = start;
     if (outcome.type === 'problem') return yield* this.#refuse(streams, outcome.problem.kind, outcome.problem.message);
@@ -182,7 +186,7 @@ export class ServerJobs {
         if (!isReady()) yield { type: 'host', wait: { type: 'process', process, isReady, endless: true } };
         isDone = isOver(); // before what it said last is printed
         if (isAsked()) yield* this.#tellEnd(slot, attached, streams);
-        yield* this.#say(streams, this.#takeLog(slot, attached));
+        yield* this.#say(streams, this.#takeLog(slot, attached, streams));
       }
       return yield* this.#farewell(slot, attached, streams, group);
     } finally {
@@ -214,11 +218,11 @@ export class ServerJobs {
     return { profile: config.profile, epochMillis: epochMillis + Math.floor(clock.offset / 1000) };
   }
 
-  #takeLog(slot: Slot, attached: Attached): string {
+  #takeLog(slot: Slot, attached: Attached, streams: Streams): string {
     const block = concatBytes(attached.blocks);
     attached.blocks = [];
     attached.bytes = 0;
-    return logText(this.#formOf(slot), block, slot.status?.id ?? NO_NODE);
+    return logText({ ...this.#formOf(slot), ...this.#styles.get(streams) }, block, slot.status?.id ?? NO_NODE);
   }
 
   /**
@@ -307,7 +311,7 @@ export class ServerJobs {
 
   #log(streams: Streams, line: ServerLine): Task<void, JobWait> {
     const world = this.#world();
-    return this.#say(streams, serverLine(world.options, world.now, line));
+    return this.#say(streams, serverLine({ ...world.options, ...this.#styles.get(streams) }, world.now, line));
   }
 
   *#say(streams: Streams, text: string): Task<void, JobWait> {

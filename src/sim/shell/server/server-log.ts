@@ -4,7 +4,7 @@
  * source); 3.4 has the texts of its zap logger, with their fields behind them.
  */
 
-import type { ServerLine } from '#ctl/server/start.ts';
+import type { LogStyle, ServerLine } from '#ctl/server/start.ts';
 import { LOG_LEVELS } from '#etcd/contract/log-lines.ts';
 import type { NodeId } from '#kernel/brand.ts';
 import { toHex, type Bytes } from '#kernel/bytes.ts';
@@ -18,7 +18,7 @@ import { decodeTrace } from '#trace/event.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 
 /** What lines need to know: the profile decides the form, the epoch what time it is. */
-export type LogForm = Pick<RunOptions, 'profile' | 'epochMillis'>;
+export type LogForm = Pick<RunOptions, 'profile' | 'epochMillis'> & LogStyle;
 
 interface Entry {
   readonly level: string;
@@ -78,10 +78,18 @@ const decimalVoters = (text: string): string =>
     rest.replace(/\b[0-9a-f]{1,16}\b(?=[ )])/g, (id) => BigInt(`0x${id}`).toString()),
   );
 
-function lineOf({ profile, epochMillis }: LogForm, at: number, entry: Entry): string {
+const SEVERITIES = ['debug', 'info', 'warn', 'error', 'panic', 'fatal'];
+
+function lineOf({ profile, epochMillis, level: least = 'info', format }: LogForm, at: number, entry: Entry): string {
   const { level, logger, message, fields } = entry;
   const { date, time } = stampOf(epochMillis, at);
   if (profile !== '3.4.23') {
+    if (SEVERITIES.indexOf(level) < SEVERITIES.indexOf(least)) return '';
+    if (format === 'console') {
+      const pairs = Object.entries(fields).map(([name, value]) => `"${name}": ${jsonOf(value)}`);
+      const columns = [`${date}T${time}Z`, level, logger, message, pairs.length === 0 ? '' : `{${pairs.join(', ')}}`];
+      return `${columns.filter((column) => column !== '').join('\t')}\n`;
+    }
     const head = [`"level":"${level}"`, `"ts":"${date}T${time}Z"`, ...(logger === '' ? [] : [`"logger":"${logger}"`])];
     const rest = Object.entries(fields).map(([name, value]) => `${JSON.stringify(name)}:${jsonOf(value)}`);
     return `{${[...head, `"msg":${JSON.stringify(message)}`, ...rest].join(',')}}\n`;
