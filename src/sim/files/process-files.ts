@@ -9,6 +9,7 @@ import { folderOf, isMemberPath, MEMBER_FOLDER, memberPath, readForProgram } fro
 import { snapshotAnswer } from '#sim/files/snapshot-requests.ts';
 import { isRunning, nowOf, type WorldCore } from '#sim/state/world-core.ts';
 import { storageAnswer } from '#sim/files/storage-version.ts';
+import { moveDirectory } from '#sim/files/move-directory.ts';
 
 /** A request with absolute paths. */
 export const absolute = (request: PlainFileRequest, cwd: string): PlainFileRequest =>
@@ -19,6 +20,7 @@ export const absolute = (request: PlainFileRequest, cwd: string): PlainFileReque
 /** Does a request with absolute paths. Members' data directories are theirs alone. */
 export function doRequest(core: WorldCore, request: PlainFileRequest): FileAnswer {
   if (request.type === 'remove' && request.recursive && removeDirectory(core, request.path)) return { type: 'done' };
+  if (request.type === 'rename' && moveDirectory(core, request)) return { type: 'done' };
   const changes = request.type !== 'read' && request.type !== 'list';
   if (changes && isMemberPath(core, request.path)) return fileFailure('EROFS');
   if (request.type === 'rename' && isMemberPath(core, request.to)) return fileFailure('EROFS');

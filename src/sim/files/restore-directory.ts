@@ -22,7 +22,9 @@ export function restoreDirectory(core: WorldCore, request: RestoreRequest, cwd: 
   const refusal = refuseRestore(config);
   if (refusal !== undefined) return failed(refusal);
   const folder = resolvePath(request.dataDir, cwd);
-  if (isMemberPath(core, folder) || core.files.do({ type: 'list', path: folder }).type !== 'error')
+  const there = core.files.do({ type: 'list', path: folder });
+  const isEmpty = there.type === 'names' && there.entries.length === 0 && core.options.profile !== '3.4.23';
+  if (isMemberPath(core, folder) || (there.type !== 'error' && !isEmpty))
     return failed(
       core.options.profile === '3.4.23'
         ? `data-dir "${request.dataDir}" exists`

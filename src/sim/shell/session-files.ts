@@ -11,11 +11,12 @@ import type { DiskAnswer } from '#etcd/contract/inspection.ts';
 import { equalBytes, fromUtf8, utf8 } from '#kernel/bytes.ts';
 import type { Plain } from '#kernel/plain.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
-import { DATABASE, memberPath } from '#sim/files/member-files.ts';
+import { DATABASE, folderOf, memberPath } from '#sim/files/member-files.ts';
 import type { Slot } from '#sim/state/slot.ts';
 import { listWithin, memberFoldersIn } from '#sim/files/member-listing.ts';
 import { isRunning } from '#sim/state/world-core.ts';
 import type { World } from '#sim/world/world.ts';
+import { movableOwner } from '#sim/files/move-directory.ts';
 
 /**
  * Changes and looks; paths are absolute.
@@ -26,13 +27,16 @@ export function* sessionFile(world: World, request: PlainFileRequest, disks: Map
   const place = memberPath(core, request.path);
   if (request.type === 'read' || request.type === 'list') {
     if (place === undefined) return withMembers(world, request, core.files.do(request));
-    if (request.type === 'read' && place.within === DATABASE) return yield* databaseOf(place.slot);
+    if (request.type === 'read' && place.within === DATABASE) return yield* databaseOf(place.slot, place.directory);
     const disk = yield* diskOf(world, place.slot.name, disks);
     const listed = listWithin(place.within, disk);
     if (request.type === 'list' || listed.type === 'error') return listed;
     return fileFailure(listed.type === 'names' && listed.folder ? 'EISDIR' : 'EROFS');
   }
-  const isWhole = place !== undefined && request.type === 'remove' && request.recursive && !isRunning(place.slot);
+  const isWhole =
+    request.type === 'rename'
+      ? movableOwner(core, request) !== undefined
+      : place !== undefined && request.type === 'remove' && request.recursive && !isRunning(place.slot);
   if ((place !== undefined && !isWhole) || (request.type === 'rename' && memberPath(core, request.to) !== undefined))
     return fileFailure('EROFS');
   const refusal = isWhole ? undefined : core.files.wouldRefuse(request);
@@ -49,7 +53,9 @@ function withMembers(world: World, request: PlainFileRequest, answer: FileAnswer
   return more.length === 0 ? answer : { ...answer, entries: [...answer.entries, ...more].toSorted((a, b) => (a.name < b.name ? -1 : 1)) };
 }
 
-function* databaseOf(slot: Slot): Task<FileAnswer, JobWait> {
+function* databaseOf(slot: Slot, directory: string): Task<FileAnswer, JobWait> {
+  if (folderOf(slot, directory) !== slot.config.folder)
+    return { type: 'error', code: 'EINVAL', message: `${slot.name} has run on another directory since: start it on this one first` };
   const data = yield { type: 'host', wait: { type: 'ask', question: { actor: slot.actor, inspection: { type: 'database' } } } };
   if (data instanceof Uint8Array) return { type: 'data', data };
   // What lies on the disk of a member that ended before the run was opened again is known when it runs.

@@ -17,7 +17,7 @@ const PATH_LENGTH_MAX = 1024;
 export type FilesState = readonly (readonly [string, Bytes | null, number?])[];
 
 /** Folders that are there from the start: runbooks save snapshots below /opt and /var/lib without making them. */
-const FIRST_FOLDERS = ['/', '/home', HOME, '/tmp', '/opt', '/var', '/var/lib', '/etc'];
+const FIRST_FOLDERS = ['/', '/home', HOME, '/tmp', '/opt', '/var', '/var/lib', '/var/lock', '/var/log', '/var/run', '/var/tmp', '/etc'];
 
 interface File {
   buffer: Uint8Array;

@@ -152,3 +152,11 @@ it('the log has the level and the format that were asked for', () => {
   expect(log).toMatch(/Z\twarn\tit isn't recommended.*\t\{"name": "default"\}\n[^]*Z\twarn\tsimple token/);
   expect(log).not.toContain('info');
 });
+
+it('a data directory is put aside for a restore, and brought back', () => {
+  const lab = labWith();
+  expect(lab.line('etcdctl put a 1; etcdctl snapshot save s; etcdctl put a 2; mv default.etcd old').code).toBe(1);
+  lab.line(`${STOP}; mv default.etcd old; mkdir default.etcd; etcdutl snapshot restore s --data-dir default.etcd`);
+  expect(lab.line(`${start()}; etcdctl get a; ${STOP}`).stdout).toBe('a\n1\n');
+  expect(lab.line(`rm -r default.etcd; mv old default.etcd; ${start()}; etcdctl get a`).stdout).toBe('a\n2\n');
+});

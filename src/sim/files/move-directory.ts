@@ -1,0 +1,34 @@
+/** `mv` of the data directory of a member that does not run: how runbooks put it aside before a restore. */
+
+import { resolvePath } from '#ctl/file-request.ts';
+import { isMemberPath, memberPath } from '#sim/files/member-files.ts';
+import { databaseIn, setDatabase, type Slot } from '#sim/state/slot.ts';
+import { isRunning, type WorldCore } from '#sim/state/world-core.ts';
+
+interface Move {
+  readonly path: string;
+  readonly to: string;
+}
+
+/** Whose directory it is, if it can go there. */
+export function movableOwner(core: WorldCore, { path, to }: Move): Slot | undefined {
+  const place = memberPath(core, path);
+  if (place?.within !== '' || isRunning(place.slot) || isMemberPath(core, to)) return undefined;
+  const above = core.files.do({ type: 'list', path: resolvePath('..', to) });
+  const hasFolder = resolvePath('..', to) === resolvePath('..', path) || (above.type === 'names' && above.folder);
+  const isTaken =
+    core.files.do({ type: 'list', path: to }).type === 'names' ||
+    core.slots.some((slot) => slot !== place.slot && slot.directories.includes(to));
+  return hasFolder && !isTaken ? place.slot : undefined;
+}
+
+/** The files stay in their folder of the member's disk, which gets the other path. @returns whether it was done */
+export function moveDirectory(core: WorldCore, { path, to }: Move): boolean {
+  const slot = movableOwner(core, { path, to });
+  if (slot === undefined) return false;
+  const swapped = (one: string): string => (one === path ? to : one === to ? path : one);
+  slot.directories = slot.directories.map(swapped);
+  slot.begun = slot.begun.map(swapped);
+  setDatabase(slot, databaseIn(slot, path), to);
+  return true;
+}
