@@ -89,7 +89,8 @@ export function flagValue(type: FlagType, text: string): ValueResult {
     case 'string':
       return { type: 'ok', value: text };
     case 'strings':
-      return { type: 'ok', value: text === '' ? [] : text.split(',') };
+      // A line of CSV: scripts pass on the quoted URLs of `-w fields` and of jq.
+      return { type: 'ok', value: text === '' ? [] : text.split(',').map((item) => item.replace(/^"([^"]*)"$/, '$1')) };
     case 'int64':
       return parseGoInt(text, 0, 'int64');
     case 'int': {

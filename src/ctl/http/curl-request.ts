@@ -30,7 +30,7 @@ export function open(
   const { number } = state.connection;
   const isReused = state.connection.endpoint === url.endpoint;
   const connected = { number: isReused || state.connection.endpoint === undefined ? number : number + 1, endpoint: url.endpoint };
-  const sent: CurlState = { ...state, ...url, connection: connected, target, method, call, status: 0, headers: [] };
+  const sent: CurlState = { ...state, ...url, connection: connected, target, method, call, status: 0, headers: [], uploaded: body.length };
   const lines = headers.map(([k, v]) => `> ${k}: ${v}\r\n`).join('');
   const request = `> ${method} ${target} HTTP/${url.isSecure ? '2' : '1.1'}\r\n${lines}> \r\n${bytesLine(sent, '}', body.length)}`;
   const said = isReused

@@ -45,6 +45,8 @@ export type CurlState = {
   /** Why it failed, as curl says it. */
   readonly failure: string;
   readonly received: number;
+  /** Bytes of the request's body. */
+  readonly uploaded?: number;
   readonly startedMicros: number;
   /** What `--retry` has used up for this address, and since when it tries. */
   readonly tries?: { readonly count: number; readonly since: number } | undefined;

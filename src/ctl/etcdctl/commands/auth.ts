@@ -40,9 +40,8 @@ function* authEnable(ctx: ScriptContext): Script {
   yield* connect(ctx);
   let result = yield* call(AuthService.AuthEnable, {});
   if (!result.ok && result.error.message === ERRORS.RootRoleNotExist.message) {
-    // etcdctl gives the user root the role root by itself.
-    const added = yield* call(AuthService.RoleAdd, AuthRoleAddRequest.create({ name: 'root' }));
-    if (!added.ok && added.error.message !== ERRORS.RoleAlreadyExist.message) return fail(Exit.Error, errorText(added.error));
+    // etcdctl gives the user root the role root by itself, but gives up if that role is there already.
+    yield* must(AuthService.RoleAdd, AuthRoleAddRequest.create({ name: 'root' }));
     yield* must(AuthService.UserGrantRole, AuthUserGrantRoleRequest.create({ user: 'root', role: 'root' }));
     result = yield* call(AuthService.AuthEnable, {});
   }
