@@ -17,7 +17,20 @@ export interface Calendar {
 }
 
 const WEEKDAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
-const MONTHS = ['January', 'February', 'March', 'April', 'May', 'June', 'July', 'August', 'September', 'October', 'November', 'December'];
+export const MONTHS = [
+  'January',
+  'February',
+  'March',
+  'April',
+  'May',
+  'June',
+  'July',
+  'August',
+  'September',
+  'October',
+  'November',
+  'December',
+];
 
 const two = (n: number): string => String(n).padStart(2, '0');
 
@@ -90,13 +103,15 @@ export function formatDate(millis: number, micros: number, format: string): stri
     w: () => String(c.weekday),
     I: () => two(Number(c.hour) % 12 === 0 ? 12 : Number(c.hour) % 12),
     p: () => (Number(c.hour) < 12 ? 'AM' : 'PM'),
+    ':z': () => '+00:00',
+    V: () => two(Math.ceil(calendar(millis + (4 - (c.weekday || 7)) * 86_400_000).dayOfYear / 7)), // by the week's Thursday
     Z: () => 'UTC',
     z: () => '+0000',
     n: () => '\n',
     t: () => '\t',
     '%': () => '%',
   };
-  return format.replace(/%(\d?)([-_0]?)([A-Za-z%])/g, (all, digits: string, flag: string, name: string) => {
+  return format.replace(/%(\d?)([-_0]?)(:z|[A-Za-z%])/g, (all, digits: string, flag: string, name: string) => {
     const value = Object.hasOwn(values, name) ? (values[name]?.() ?? all) : all;
     if (name === 'N' && digits !== '') return value.slice(0, Number(digits));
     return flag === '-' ? value.replace(/^[0 ]+(?=.)/, '') : value;

@@ -1,4 +1,4 @@
-/** awk as POSIX has it, without `getline`. */
+/** awk as POSIX has it; `getline` reads only the input. */
 
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
 import { resolvePath } from '#ctl/file-request.ts';
@@ -9,10 +9,11 @@ import { type Frame, print } from '#ctl/shell/frame.ts';
 import { Pipe } from '#ctl/shell/pipe.ts';
 import { empty, openFile } from '#ctl/shell/redirect.ts';
 import { environment } from '#ctl/shell/state.ts';
-import { readLine, writeTo, type OpenFile } from '#ctl/shell/streams.ts';
+import { readAll, readLine, writeTo, type OpenFile } from '#ctl/shell/streams.ts';
 import type { Task } from '#ctl/shell/task.ts';
-import { openInputs } from '#ctl/shell/tools/inputs.ts';
+import { openInputs, type Input } from '#ctl/shell/tools/inputs.ts';
 import { bytesOfText, textOfBytes } from '#kernel/bytes.ts';
+import { split } from '#ctl/shell/awk/values.ts';
 
 interface Asked {
   readonly program: string;
@@ -87,6 +88,25 @@ class Outlets {
   }
 }
 
+const ASSIGNMENT = /^([A-Za-z_]\w*)=(.*)$/s;
+
+/** Lines are worked on as they come, unless the program takes some itself or has other records. */
+function* readInput<W>(frame: Frame<W>, machine: AwkMachine, outlets: Outlets, { name, pipe }: Input, takesLines: boolean): Task<void, W> {
+  machine.file(name === '-' ? '' : name);
+  const separator = machine.recordSeparator;
+  if (takesLines || separator !== '\n') {
+    const text = textOfBytes(yield* readAll(pipe));
+    const records = separator === '' ? text.replace(/^\n+/, '').split(/\n{2,}|\n$/) : split(text, separator);
+    machine.ahead = (records.at(-1) === '' ? records.slice(0, -1) : records).toReversed();
+  }
+  while (!machine.exited) {
+    const text = machine.ahead.pop() ?? (yield* readLine(pipe))?.text;
+    if (text === undefined) return;
+    machine.line(text);
+    yield* outlets.pass(frame, machine.take());
+  }
+}
+
 export function* awk<W>(frame: Frame<W>, args: readonly string[], _name: string): Task<number, W> {
   const { program, files, separator, variables } = yield* readArguments(frame, args);
   const machine = new AwkMachine(parseAwk(program), separator, variables, environment(frame.state, {}));
@@ -94,18 +114,16 @@ export function* awk<W>(frame: Frame<W>, args: readonly string[], _name: string)
   machine.begin();
   yield* outlets.pass(frame, machine.take());
   let missing = 0;
-  if (!machine.onlyBegins && !machine.exited) {
-    const opened = yield* openInputs(frame, 'awk', files);
-    ({ missing } = opened);
-    for (const { name, pipe } of opened.inputs) {
-      machine.file(name === '-' ? '' : name);
-      for (let line = yield* readLine(pipe); line !== undefined; line = yield* readLine(pipe)) {
-        machine.line(line.text);
-        yield* outlets.pass(frame, machine.take());
-        if (machine.exited) break;
-      }
-      if (machine.exited) break;
+  for (const operand of files.every((file) => ASSIGNMENT.test(file)) ? [...files, '-'] : files) {
+    if (machine.onlyBegins || machine.exited) break;
+    const [, name, value = ''] = ASSIGNMENT.exec(operand) ?? [];
+    if (name !== undefined) {
+      machine.define(name, unescape(value));
+      continue;
     }
+    const [input] = (yield* openInputs(frame, 'awk', [operand])).inputs;
+    if (input === undefined) missing++;
+    else yield* readInput(frame, machine, outlets, input, /\bgetline\b/.test(program));
   }
   machine.end();
   yield* outlets.pass(frame, machine.take());

@@ -42,6 +42,8 @@ export class AwkMachine {
   #steps = 0;
   #depth = 0;
   #random = 1;
+  /** Records that were read ahead, the next one last. */
+  ahead: string[] = [];
   exited = false;
   code = 0;
 
@@ -82,9 +84,20 @@ export class AwkMachine {
     this.#globals.set('FNR', 0);
   }
 
+  define(name: string, value: string): void {
+    this.#globals.set(name, fromOutside(value));
+  }
+
+  get recordSeparator(): string {
+    return textOf(this.#plain('RS') ?? '\n');
+  }
+
+  #count(): void {
+    for (const name of ['NR', 'FNR']) this.#globals.set(name, numberOf(this.#plain(name)) + 1);
+  }
+
   line(text: string): void {
-    this.#globals.set('NR', numberOf(this.#plain('NR')) + 1);
-    this.#globals.set('FNR', numberOf(this.#plain('FNR')) + 1);
+    this.#count();
     this.#set(text);
     for (const rule of this.#program.rules) {
       if (!this.#applies(rule)) continue;
@@ -333,6 +346,15 @@ export class AwkMachine {
           for (const [i, group] of (found ?? []).entries()) array.set(String(i), fromOutside(group));
         }
         return found === null ? 0 : found.index + 1;
+      }
+      case 'getline': {
+        if (!this.#globals.has('FILENAME')) throw trouble('getline is not supported here in BEGIN: use a rule NR==1');
+        const text = this.ahead.pop();
+        if (text === undefined) return 0;
+        this.#count();
+        if (first?.type === 'variable' || first?.type === 'item') this.#assign(first, fromOutside(text));
+        else this.#set(text);
+        return 1;
       }
       case 'sprintf':
         return formatted(args.map((arg) => this.#value(arg)));

@@ -1,4 +1,4 @@
-/** The language of awk, as POSIX has it; `getline` is missing. */
+/** The language of awk, as POSIX has it; `getline` reads only the input. */
 
 import { awkTokens, KEYWORDS, trouble, type AwkToken } from '#ctl/shell/awk/tokens.ts';
 
@@ -379,7 +379,11 @@ class Parser {
         this.#expect('(');
         return { type: 'call', name: token.text, args: this.#list(')') };
       case 'name':
-        if (token.text === 'getline') throw trouble('getline is not supported here: read the file with a rule of its own, as in NR==FNR');
+        if (token.text === 'getline') {
+          const args = this.#tokens[this.#at]?.type === 'name' ? [this.#signed()] : [];
+          if (this.#is('<')) throw trouble('getline is not supported here for files: read one with a rule of its own, as in NR==FNR');
+          return { type: 'call', name: 'getline', args };
+        }
         if (KEYWORDS.has(token.text)) throw trouble(`syntax error near ${token.text}`);
         if (token.text === 'length') return { type: 'call', name: 'length', args: [] };
         return this.#take('[') ? { type: 'item', name: token.text, index: this.#list(']') } : { type: 'variable', name: token.text };

@@ -2,7 +2,7 @@
 
 import { patternText } from '#kernel/text/pattern-text.ts';
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
-import { format } from '#ctl/shell/tools/format.ts';
+import { format, general } from '#ctl/shell/tools/format.ts';
 import { safeExpression } from '#ctl/shell/tools/expression.ts';
 import { textOfBytes } from '#kernel/bytes.ts';
 
@@ -26,7 +26,7 @@ export function numberOf(value: AwkValue): number {
 }
 
 export function textOf(value: AwkValue): string {
-  if (typeof value === 'number') return Number.isInteger(value) ? String(value) : String(Number(value.toPrecision(6)));
+  if (typeof value === 'number') return Number.isInteger(value) ? String(value) : general(value, 6);
   return typeof value === 'object' ? value.text : (value ?? '');
 }
 
@@ -61,9 +61,9 @@ export function calculate(operator: string, a: number, b: number): number {
 export function formatted(values: readonly AwkValue[]): string {
   const [first, ...rest] = values;
   const text = textOf(first);
-  const kinds = Array.from(text.matchAll(/%[-+ 0#]*(?:\d*|\*)(?:\.\d+)?([a-zA-Z%])/g), ([, kind]) => kind ?? '').filter(
-    (kind) => kind !== '%',
-  );
+  const kinds = Array.from(text.matchAll(/%[-+ 0#]*(\*|\d*)(?:\.\d*)?([a-zA-Z%])/g))
+    .flatMap(([, width, kind = '']) => (width === '*' ? ['d', kind] : kind))
+    .filter((kind) => kind !== '%');
   const args = rest.slice(0, kinds.length).map((value, i) => {
     const kind = kinds[i] ?? 's';
     if (kind === 'c') return typeof value === 'number' ? String.fromCodePoint(Math.max(0, Math.trunc(value))) : textOf(value);

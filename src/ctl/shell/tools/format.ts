@@ -42,7 +42,7 @@ export function format(text: string, args: readonly string[], time: (format: str
   const nextNumber = (): string => String(numberOf(args[at++] ?? ''));
   do {
     const before = at;
-    const pieces = text.split(/(%\([^)]*\)T|%[-+ 0#]*(?:\*|\d*)(?:\.(?:\*|\d*))?[a-zA-Z%])/);
+    const pieces = text.split(/(%\([^)]*\)T|%[-+ '0#]*(?:\*|\d*)(?:\.(?:\*|\d*))?[a-zA-Z%])/);
     for (const piece of pieces) {
       const [, dated] = /^%\((.*)\)T$/s.exec(piece) ?? [];
       if (dated !== undefined) {
@@ -50,8 +50,8 @@ export function format(text: string, args: readonly string[], time: (format: str
         continue;
       }
       // A star takes its number from the arguments.
-      const filled = /^%[-+ 0#\d.*]+[a-zA-Z]$/.test(piece) ? piece.replaceAll('*', nextNumber) : piece;
-      const match = /^%([-+ 0#]*)(\d*)(?:\.(\d*))?([a-zA-Z%])$/.exec(filled);
+      const filled = /^%[-+ '0#\d.*]+[a-zA-Z]$/.test(piece) ? piece.replaceAll('*', nextNumber) : piece;
+      const match = /^%([-+ '0#]*)(\d*)(?:\.(\d*))?([a-zA-Z%])$/.exec(filled);
       if (match === null) {
         parts.push(unescape(piece));
         continue;
@@ -72,9 +72,15 @@ const signed = (kind: string, flags: string, data: Bytes): Bytes =>
 /** As C writes it: the exponent has two digits at least. */
 const scientific = (value: number, digits: number): string => value.toExponential(digits).replace(/([-+])(\d)$/, '$10$2');
 
+/** `%f`: a value exactly in the middle goes to the even digit, as in C. */
+function fixed(value: number, digits: number): string {
+  const [, down] = new RegExp(`^(-?\\d+\\.\\d{${digits}})50*$`).exec(value.toFixed(20)) ?? [];
+  return down !== undefined && /[02468]\.?$/.test(down) ? down.replace(/\.$/, '') : value.toFixed(Math.min(digits, 100));
+}
+
 /** `%g`: the shorter of both forms, without zeros at the end. */
-function general(value: number, digits: number): string {
-  const exponent = value === 0 ? 0 : Math.floor(Math.log10(Math.abs(value)));
+export function general(value: number, digits: number): string {
+  const exponent = value === 0 ? 0 : Math.floor(Math.log10(Math.abs(Number(value.toPrecision(Math.min(digits, 100))))));
   const isPlain = exponent >= -4 && exponent < digits;
   const text = isPlain ? value.toFixed(Math.max(0, digits - 1 - exponent)) : scientific(value, digits - 1);
   return text.includes('.') ? text.replace(/\.?0+(e|$)/, '$1') : text;
@@ -103,7 +109,7 @@ function convert(kind: string, arg: string, precision: string | undefined): Byte
     case 'o':
       return bytesOfText(numberOf(arg).toString(8));
     case 'f':
-      return bytesOfText(Number(arg).toFixed(Number(precision ?? '6')));
+      return bytesOfText(fixed(Number(arg), Number(precision ?? '6')));
     case 'e':
       return bytesOfText(scientific(Number(arg), Number(precision ?? '6')));
     case 'g':
@@ -119,6 +125,7 @@ const escaped = (text: string): string =>
 
 function numberOf(text: string): bigint {
   if (text === '') return 0n;
+  if (/^\s/.test(text)) return numberOf(text.trimStart());
   if (/^["']/.test(text)) return BigInt(text.codePointAt(1) ?? 0);
   if (/^-?(0[xX][0-9a-fA-F]+|\d+)$/.test(text)) return text.startsWith('-') ? -BigInt(text.slice(1)) : BigInt(text);
   throw new CommandProblem(`printf: ${text}: invalid number`);
@@ -130,5 +137,6 @@ function pad(data: Bytes, flags: string, width: number): Bytes {
   const missing = Math.min(width, WIDTH_MAX) - data.length;
   if (missing <= 0) return data;
   const fill = new Uint8Array(missing).fill(flags.includes('0') && !flags.includes('-') ? 48 : 32);
+  if (fill[0] === 48 && data[0] === 45) return concatBytes([data.subarray(0, 1), fill, data.subarray(1)]); // zeros follow the sign
   return flags.includes('-') ? concatBytes([data, new Uint8Array(missing).fill(32)]) : concatBytes([fill, data]);
 }

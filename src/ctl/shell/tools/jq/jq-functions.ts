@@ -24,6 +24,7 @@ import {
 } from '#ctl/shell/tools/jq/jq-values.ts';
 import { utf8 } from '#kernel/bytes.ts';
 import { jsonText, JsonProblem, readJsonTexts, type Json } from '#ctl/shell/tools/jq/json-text.ts';
+import { daysUntil, formatDate } from '#ctl/text/dates.ts';
 
 /** Runs a filter, over another value than the present one if it is given. */
 export type Run = (node: JqNode, value?: Json) => Results;
@@ -51,6 +52,20 @@ const KINDS: Readonly<Record<string, readonly string[]>> = {
   iterables: ['array', 'object'],
 };
 
+const SECONDS_MAX = 1e12;
+
+function dateText(seconds: Json, format: string): string {
+  if (!(Math.abs(numberOf(seconds)) < SECONDS_MAX)) throw new JqProblem(`${described(seconds)} is no time`);
+  return formatDate(numberOf(seconds) * 1000, 0, format);
+}
+
+function secondsOf(date: Json): number {
+  const found = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)Z$/.exec(textOf(date));
+  if (found === null) throw new JqProblem(`date "${textOf(date)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`);
+  const [, year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = found.map(Number);
+  return daysUntil(year, month, day) * 86_400 + hour * 3600 + minute * 60 + second;
+}
+
 const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
   length: lengthOf,
   keys: keysOf,
@@ -65,6 +80,11 @@ const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
   ascii_upcase: (v) => textOf(v).toUpperCase(),
   reverse: (v) => (typeof v === 'string' ? Array.from(v).toReversed().join('') : listOf(v).toReversed()),
   abs: (v) => Math.abs(numberOf(v)),
+  fabs: (v) => Math.abs(numberOf(v)),
+  todate: (v) => dateText(v, '%FT%TZ'),
+  todateiso8601: (v) => dateText(v, '%FT%TZ'),
+  fromdate: secondsOf,
+  fromdateiso8601: secondsOf,
   sqrt: (v) => Math.sqrt(numberOf(v)),
   trim: (v) => textOf(v).trim(),
   explode: (v) => Array.from(textOf(v), (ch) => ch.codePointAt(0) ?? 0),
@@ -187,6 +207,18 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
     case 'split':
       yield textOf(input).split(textOf(argument()));
       return;
+    case 'splits':
+      yield* textOf(input).split(safeExpression(textOf(argument())));
+      return;
+    case 'strftime':
+      yield dateText(input, textOf(argument()));
+      return;
+    case 'pow':
+      if (b !== undefined) yield numberOf(argument()) ** numberOf(first(run(b)));
+      return;
+    case 'IN':
+      if (a !== undefined) yield (b === undefined ? [input] : [...run(b)]).some((x) => [...run(a)].some((y) => order(x, y) === 0));
+      return;
     case 'join':
       yield listOf(input)
         .map((v) => (v === null ? '' : typeof v === 'string' ? v : jsonText(v, 0)))
@@ -230,6 +262,9 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
     }
     case 'first':
       if (a !== undefined) for (const value of run(a)) return void (yield value);
+      return;
+    case 'last':
+      if (a !== undefined) yield* [...run(a)].slice(-1);
       return;
     case 'limit': {
       let left = Number(argument());

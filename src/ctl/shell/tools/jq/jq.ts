@@ -40,10 +40,24 @@ export function* jq<W>(frame: Frame<W>, args: readonly string[], _name: string):
     const arg = args[i] ?? '';
     if (arg === '--arg' || arg === '--argjson') {
       const [name = '', value = ''] = [args[++i], args[++i]];
-      variables.set(name, arg === '--arg' ? value : (readJsonTexts(value)[0] ?? null));
+      const read = arg === '--arg' ? value : tryRead(value)?.[0];
+      if (read === undefined) throw new CommandProblem('jq: invalid JSON text passed to --argjson', BAD_INPUT);
+      variables.set(name, read);
+    } else if (arg === '--rawfile' || arg === '--slurpfile') {
+      const [name = '', file = ''] = [args[++i], args[++i]];
+      const [input] = (yield* openInputs(frame, 'jq', [file])).inputs;
+      if (input === undefined) return BAD_INPUT;
+      const text = fromUtf8(yield* readAll(input.pipe));
+      const value = arg === '--rawfile' ? text : tryRead(text);
+      if (value === undefined) throw new CommandProblem(`jq: ${file} is no JSON`, BAD_INPUT);
+      variables.set(name, value);
+    } else if (arg === '--version') {
+      yield* print(frame, 'jq-1.7\n');
+      return 0;
     } else plain.push(arg);
   }
-  const { flags, rest, unknown } = readOptions(plain, 'rcnsjSeMCaRi:', {
+  variables.set('ARGS', new Map([['named', new Map([...variables].slice(1))]]));
+  const { flags, rest, unknown } = readOptions(plain, 'rcnsjSeMCaRfi:', {
     'raw-input': 'R',
     indent: 'i',
     'monochrome-output': 'M',
@@ -62,8 +76,10 @@ export function* jq<W>(frame: Frame<W>, args: readonly string[], _name: string):
     yield* complain(frame, `jq: option -${unknown} is not supported here\n`);
     return BAD_INPUT;
   }
-  const [program = '.', ...files] = rest;
-  const filter = parseJq(program);
+  const [first = '.', ...files] = rest;
+  const program = flags.has('f') ? (yield* readLines((yield* openInputs(frame, 'jq', [first])).inputs)).join('\n') : first;
+  const withoutComments = program.replace(/("(?:[^"\\]|\\.)*")|(?<=^|\s)#.*/g, '$1');
+  const filter = parseJq(withoutComments);
   if (typeof filter === 'string') {
     yield* complain(frame, `jq: error: ${filter}\njq: 1 compile error\n`);
     return BAD_PROGRAM;
@@ -89,6 +105,11 @@ function* filtered<W>(frame: Frame<W>, files: readonly string[], flags: Readonly
   if (flags.has('n')) return yield* one(frame, null, setting);
   const { inputs, missing } = yield* openInputs(frame, 'jq', files);
   let code = missing > 0 ? BAD_INPUT : 0;
+  if (flags.has('s') && !flags.has('R')) {
+    const text = (yield* readLines(inputs)).join('\n');
+    const values = tryRead(text);
+    return Math.max(code, values === undefined ? yield* all(frame, text, setting) : yield* one(frame, values, setting));
+  }
   for (const { name, pipe } of inputs) {
     if (flags.has('R')) {
       // Lines are texts; with -s all of them are one.
@@ -99,7 +120,7 @@ function* filtered<W>(frame: Frame<W>, files: readonly string[], flags: Readonly
       continue;
     }
     // A stream of lines is filtered as it comes: a watch through the gateway never ends.
-    if (name === '-' && !flags.has('s')) {
+    if (name === '-') {
       let held = '';
       for (let line = yield* readLine(pipe); line !== undefined; line = yield* readLine(pipe)) {
         held += `${line.text}\n`;
@@ -111,12 +132,7 @@ function* filtered<W>(frame: Frame<W>, files: readonly string[], flags: Readonly
       if (held.trim() !== '') code = Math.max(code, yield* all(frame, held, setting));
       continue;
     }
-    const text = fromUtf8(yield* readAll(pipe));
-    if (!flags.has('s')) code = Math.max(code, yield* all(frame, text, setting));
-    else {
-      const values = tryRead(text);
-      code = Math.max(code, values === undefined ? yield* all(frame, text, setting) : yield* one(frame, values, setting));
-    }
+    code = Math.max(code, yield* all(frame, fromUtf8(yield* readAll(pipe)), setting));
   }
   return code;
 }
