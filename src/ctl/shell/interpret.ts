@@ -16,7 +16,7 @@ import { BreakLoop, ExitShell, ReturnFunction } from '#ctl/shell/leave.ts';
 import { matchesPattern } from '#ctl/shell/words/pattern.ts';
 import { Pipe } from '#ctl/shell/pipe.ts';
 import { loop } from '#ctl/shell/loop.ts';
-import { afterProblem, guarded, subshell } from '#ctl/shell/problem.ts';
+import { afterProblem, guarded, subshellWithTrap } from '#ctl/shell/problem.ts';
 import { pipeStage, runPiped } from '#ctl/shell/pipeline.ts';
 import { openRedirects } from '#ctl/shell/redirect.ts';
 import { runSimple } from '#ctl/shell/simple.ts';
@@ -115,7 +115,7 @@ function* substitute<W>(script: ParsedScript, frame: Frame<W>): Task<string, W> 
     redirects === undefined ? runStatements(script.commands, f) : guarded(f, (g) => printInput(redirects, g));
   const [error] = script.errors ?? [];
   if (error !== undefined) throw new CommandProblem(`syntax error in $(…): ${error.message}`, SYNTAX);
-  frame.state.status = yield* deeper(inner, () => subshell(inner, run));
+  frame.state.status = yield* deeper(inner, () => subshellWithTrap(inner, run));
   frame.state.substitutions++;
   return textOfBytes(concatBytes(parts)).replace(/\n+$/, '');
 }
@@ -298,6 +298,7 @@ function* callFunction<W>(name: string, args: readonly string[], frame: Frame<W>
   const { state } = frame;
   const before = state.args;
   state.args = args;
+  state.calls = [name, ...state.calls];
   state.locals.push(new Map());
   try {
     return yield* deeper(frame, () => {
@@ -309,6 +310,7 @@ function* callFunction<W>(name: string, args: readonly string[], frame: Frame<W>
     throw error;
   } finally {
     state.args = before;
+    state.calls = state.calls.slice(1);
     restoreLocals(state);
   }
 }
@@ -361,7 +363,7 @@ function* runCompound<W>(node: CompoundCommand, frame: Frame<W>): Task<number, W
       return yield* runCase(node, frame);
     case 'Subshell': {
       const inner = { ...frame, state: fork(frame.state) };
-      return yield* subshell(inner, (f) => runList(node.body, f));
+      return yield* subshellWithTrap(inner, (f) => runList(node.body, f));
     }
     case 'BraceGroup':
       return yield* runList(node.body, frame);

@@ -17,6 +17,18 @@ export function* subshell<W>(frame: Frame<W>, run: (frame: Frame<W>) => Task<num
   }
 }
 
+/** `( … )` and `$( … )`: at its end runs what it has trapped for that. */
+export function* subshellWithTrap<W>(frame: Frame<W>, run: (frame: Frame<W>) => Task<number, W>): Task<number, W> {
+  const code = yield* subshell(frame, run);
+  const text = frame.state.traps.get('EXIT');
+  if (text === undefined) return code;
+  frame.state.status = code;
+  return yield* subshell(frame, function* () {
+    yield* frame.script(text, frame, 'trap');
+    return code;
+  });
+}
+
 /** A task of its own: what goes wrong in it is said and becomes its exit code. */
 export function* guarded<W>(frame: Frame<W>, run: (frame: Frame<W>) => Task<number, W>): Task<number, W> {
   try {

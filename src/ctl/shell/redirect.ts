@@ -11,6 +11,7 @@ import { writeTo, type OpenFile, type Sink, type Streams } from '#ctl/shell/stre
 import type { Task } from '#ctl/shell/task.ts';
 import { bytesOfText, EMPTY_BYTES } from '#kernel/bytes.ts';
 import { sentence } from '#ctl/shell/words/file-words.ts';
+import { setVariable, variable } from '#ctl/shell/state.ts';
 
 export interface Opened<W> {
   readonly streams: Streams;
@@ -76,8 +77,10 @@ function* hereDocument<W>(node: HereDoc, frame: Frame<W>): Task<string, W> {
 function* openOne<W>(redirect: Redirect, frame: Frame<W>, streams: Streams, files: OpenFile[], isAtOnce: boolean): Task<Streams, W> {
   const { operator, descriptor } = redirect;
   const name = redirect.target === undefined ? '' : yield* expandOne(frame, redirect.target);
-  if (descriptor !== undefined && descriptor.type !== 'FileDescriptor') throw new CommandProblem('{name}> is not supported here');
-  const number = descriptor?.value;
+  const number =
+    descriptor === undefined || descriptor.type === 'FileDescriptor'
+      ? descriptor?.value
+      : namedNumber(descriptor.name, name === '-', frame, streams);
   if (operator === '<' || operator === '<>') {
     const input = yield* openInput(name, frame);
     return number === undefined || number === 0 ? { ...streams, stdin: input, typed: false } : withMore(streams, number, input);
@@ -113,6 +116,12 @@ function* openOne<W>(redirect: Redirect, frame: Frame<W>, streams: Streams, file
   if (operator === '&>' || operator === '&>>' || (operator === '>&' && number === undefined))
     return { ...streams, stdout: sink, stderr: sink };
   return put(streams, number ?? 1, sink);
+}
+
+/** `{name}>`: a free number from 10 on goes into the variable; to close, it is taken from there. */
+function namedNumber<W>(name: string, closes: boolean, { state }: Frame<W>, { more }: Streams): number {
+  if (!closes) setVariable(state, name, String(Math.max(9, ...(more?.keys() ?? [])) + 1));
+  return Number(variable(state, name));
 }
 
 function put(streams: Streams, number: number, sink: Sink): Streams {

@@ -14,7 +14,7 @@ import { complain, type Frame } from '#ctl/shell/frame.ts';
 import { afterProblem } from '#ctl/shell/problem.ts';
 import type { ShellCommand } from '#ctl/shell/commands/command.ts';
 import { openRedirects } from '#ctl/shell/redirect.ts';
-import { childShell, environment, exportedFunction, setVariable } from '#ctl/shell/state.ts';
+import { childShell, environment, exportedFunction, setVariable, variable } from '#ctl/shell/state.ts';
 import { Interrupted, type Task } from '#ctl/shell/task.ts';
 import { withTraps } from '#ctl/shell/commands/traps.ts';
 import { textOfBytes } from '#kernel/bytes.ts';
@@ -34,7 +34,15 @@ export function* runSimple<W>(command: Command | Ready, frame: Frame<W>, callFun
   if (command.name?.text === 'play') return yield* runPlay(command, frame);
   const args = DECLARING.has(command.name?.text ?? '') ? yield* declareArrays(command, frame) : command.args;
   if (args === undefined) return 0;
-  const argv = command.name === undefined ? [] : yield* expandWords(frame, [command.name, ...args.map(wordOfArgument)]);
+  const argv = command.name === undefined ? [] : yield* expandWords(frame, [command.name]);
+  for (const argument of args) {
+    // `local a=$(…)` is one word, as any assignment.
+    if (argument.type === 'Assignment' && DECLARING.has(argv[0] ?? ''))
+      argv.push(
+        `${argument.name}=${argument.append === true ? (variable(frame.state, argument.name) ?? '') : ''}${yield* assignedText(argument, frame)}`,
+      );
+    else for (const word of yield* expandWords(frame, [wordOfArgument(argument)])) argv.push(word);
+  }
   const env: Record<string, string> = {};
   let status = 0;
   const { substitutions } = frame.state;
@@ -186,6 +194,10 @@ function* runProgram<W>(name: string, args: readonly string[], env: Readonly<Rec
   const { state } = frame;
   const { host } = state.shared;
   if (!host.programs.includes(name)) {
+    for (const folder of (env['PATH'] ?? variable(state, 'PATH') ?? '').split(':')) {
+      const path = resolvePath(`${folder || '.'}/${name}`, state.cwd);
+      if ((yield* host.file({ type: 'list', path })).type === 'names') return yield* runFile(path, args, frame, env);
+    }
     yield* complain(frame, `${name}: command not found (\`help\` lists what there is)\n`);
     return NOT_FOUND;
   }

@@ -15,6 +15,10 @@ interface Variable {
   readonly exported: boolean;
   /** Of `readonly`. */
   readonly fixed?: boolean;
+  /** Of `declare -i`. */
+  readonly isInteger?: boolean;
+  /** Of `declare -n`: the value is the name of the variable that is meant. */
+  readonly isReference?: boolean;
 }
 
 /** A shell function: its node and the text that the node's places refer to. */
@@ -59,6 +63,11 @@ export interface ShellState<W> {
   cwd: string;
   /** Where `popd` goes, the next first. */
   folders: readonly string[];
+  /** The functions that run and the files that `source` reads, the innermost first. */
+  calls: readonly string[];
+  sourced: readonly string[];
+  /** Virtual µs at which `SECONDS` was 0. */
+  startedAt: number;
   /** `$0`, then `$1` … */
   name: string;
   args: readonly string[];
@@ -107,6 +116,11 @@ const BASE: Readonly<Record<string, string>> = {
   SHELL: '/bin/sh',
   HOSTNAME: 'playground',
   BASH_VERSION: '5.2.15(1)-release',
+  OSTYPE: 'linux-gnu',
+  UID: '0',
+  EUID: '0',
+  PPID: '1',
+  BASHPID: '1000',
 };
 
 export function createState<W>(
@@ -126,6 +140,9 @@ export function createState<W>(
     functions: new Map(),
     cwd: env['PWD'] ?? HOME,
     folders: [],
+    calls: [],
+    sourced: [],
+    startedAt: 0,
     name,
     args,
     status: 0,
@@ -153,6 +170,7 @@ export function createState<W>(
 export const childShell = <W>(state: ShellState<W>): ShellState<W> => ({
   ...createState(state.shared, state.group, state.name, environment(state, {}), []),
   cwd: state.cwd,
+  startedAt: state.shared.host.now(),
   depth: state.depth,
   within: state.within,
   open: state.open,
@@ -182,20 +200,46 @@ export function fork<W>(state: ShellState<W>, group: TaskGroup = state.group): S
   };
 }
 
-export const variable = <W>(state: ShellState<W>, name: string): string | undefined =>
-  name === 'PWD'
-    ? state.cwd
-    : name === 'BASH_SOURCE'
-      ? state.name
-      : name === 'SECONDS' && !state.variables.has(name)
-        ? String(Math.floor(state.shared.host.now() / 1_000_000))
-        : name === 'PIPESTATUS' // the first of them
-          ? String(state.pipeStatus?.[0] ?? state.status)
-          : name === 'LINENO'
-            ? String(state.at.source.slice(0, state.at.pos).split('\n').length)
-            : name === 'BASH_COMMAND'
-              ? state.at.source.slice(state.at.pos, state.at.end)
-              : (state.variables.get(name)?.value ?? state.arrays.get(name)?.items.get('0'));
+/** The items of a variable that the shell keeps itself. */
+function computed<W>(state: ShellState<W>, name: string): readonly (string | number)[] | undefined {
+  const { at, shared } = state;
+  switch (name) {
+    case 'PWD':
+      return [state.cwd];
+    case 'BASH_SOURCE':
+      return [...state.sourced, state.name];
+    case 'FUNCNAME':
+      return state.calls.length === 0 ? [] : [...state.calls, 'main'];
+    case 'BASH_VERSINFO':
+      return [5, 2, 15];
+    case 'SECONDS':
+      return [Math.floor((shared.host.now() - state.startedAt) / 1e6)];
+    case 'EPOCHSECONDS':
+    case 'EPOCHREALTIME': {
+      const seconds = shared.host.epochMillis() / 1000 + shared.host.now() / 1e6;
+      return [name === 'EPOCHSECONDS' ? Math.floor(seconds) : seconds.toFixed(6)];
+    }
+    case 'PIPESTATUS':
+      return state.pipeStatus ?? [state.status];
+    case 'LINENO':
+      return [at.source.slice(0, at.pos).split('\n').length];
+    case 'BASH_COMMAND':
+      return [at.source.slice(at.pos, at.end)];
+    default:
+      return undefined;
+  }
+}
+
+/** The name that a reference stands for; any other stands for itself. */
+export function meant<W>(state: ShellState<W>, name: string): string {
+  const found = state.variables.get(name);
+  return found?.isReference === true ? found.value : name;
+}
+
+export function variable<W>(state: ShellState<W>, given: string): string | undefined {
+  const name = meant(state, given);
+  return computed(state, name)?.[0]?.toString() ?? state.variables.get(name)?.value ?? state.arrays.get(name)?.items.get('0');
+}
 
 /** The variables whose names begin so. */
 export const namesWith = <W>({ variables, arrays }: ShellState<W>, prefix: string): readonly string[] =>
@@ -223,13 +267,15 @@ export function restoreLocals<W>({ locals, variables, arrays }: ShellState<W>): 
 }
 
 /** An array; a plain variable is one of one item. */
-export function arrayNamed<W>(state: ShellState<W>, name: string): ShellArray | undefined {
-  if (name === 'PIPESTATUS')
+export function arrayNamed<W>(state: ShellState<W>, given: string): ShellArray | undefined {
+  const name = meant(state, given);
+  const own = computed(state, name);
+  if (own !== undefined)
     return new ShellArray(
       false,
-      (state.pipeStatus ?? [state.status]).map((code, i) => [String(i), String(code)]),
+      own.map((item, i) => [String(i), String(item)]),
     );
-  const plain = name === 'BASH_SOURCE' ? state.name : state.variables.get(name)?.value;
+  const plain = state.variables.get(name)?.value;
   return state.arrays.get(name) ?? (plain === undefined ? undefined : new ShellArray(false, [['0', plain]]));
 }
 
@@ -243,17 +289,21 @@ export function ownArray<W>(state: ShellState<W>, name: string, named = false): 
 }
 
 /** The name is that of an array from now on. */
-export function putArray<W>(state: ShellState<W>, name: string, array: ShellArray): void {
+export function putArray<W>(state: ShellState<W>, given: string, array: ShellArray): void {
+  const name = meant(state, given);
   state.variables.delete(name);
   state.arrays.set(name, array);
 }
 
 /** Of an array it is the first item. */
-export function setVariable<W>(state: ShellState<W>, name: string, value: string, exported?: boolean): void {
+export function setVariable<W>(state: ShellState<W>, given: string, value: string, exported?: boolean): void {
+  const name = meant(state, given);
+  if (name === 'SECONDS') state.startedAt = state.shared.host.now() - (Number(value) || 0) * 1e6;
   if (state.arrays.has(name)) return ownArray(state, name).set('0', value);
   const old = state.variables.get(name);
   if (old?.fixed === true) throw new CommandProblem(`${name}: readonly variable`);
   state.variables.set(name, {
+    ...old,
     value: value.slice(0, VALUE_LENGTH_MAX),
     exported: exported ?? (old?.exported === true || state.options.has('a')),
   });

@@ -7,11 +7,11 @@ import { ShellArray } from '#ctl/shell/words/arrays.ts';
 import { SHELL_HELP } from '#ctl/shell/commands/shell-help.ts';
 import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { Pipe } from '#ctl/shell/pipe.ts';
-import { print } from '#ctl/shell/frame.ts';
+import { print, type Frame } from '#ctl/shell/frame.ts';
 import { numberIn, unsetItem } from '#ctl/shell/words/numbers.ts';
 import { BreakLoop, ExitShell, ReturnFunction } from '#ctl/shell/leave.ts';
-import { exportedFunction, makeLocal, putArray, setVariable, variable, environment, namesWith } from '#ctl/shell/state.ts';
-import { DECLARING_LOCALLY } from '#ctl/shell/words/assign.ts';
+import { putArray, setVariable, variable, environment, namesWith } from '#ctl/shell/state.ts';
+import { exportNames, NAME } from '#ctl/shell/commands/declare.ts';
 import { getopts, mapfile } from '#ctl/shell/commands/script-builtins.ts';
 import { setOptions } from '#ctl/shell/commands/set-options.ts';
 import { specialFile } from '#ctl/shell/special-files.ts';
@@ -20,13 +20,12 @@ import { trap } from '#ctl/shell/commands/traps.ts';
 import { testWords } from '#ctl/shell/words/test-expression.ts';
 import { sentence } from '#ctl/shell/words/file-words.ts';
 import { textOfBytes, utf8, bytesOfText } from '#kernel/bytes.ts';
-import { quoteWord } from '#kernel/text/shell-quote.ts';
-
-const NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
+import type { Task } from '#ctl/shell/task.ts';
+import { spanMicros } from '#ctl/shell/tools/span.ts';
 
 const cd: ShellCommand = function* (frame, args, name) {
   const { state } = frame;
-  const [word = variable(state, 'HOME') ?? '/'] = args;
+  const [word = variable(state, 'HOME') ?? '/'] = readOptions(args, 'LP').rest;
   const target = word === '-' ? (variable(state, 'OLDPWD') ?? state.cwd) : word;
   const path = resolvePath(target, state.cwd);
   const answer = yield* state.shared.host.file({ type: 'list', path });
@@ -74,47 +73,6 @@ const pwd: ShellCommand = function* (frame) {
   return 0;
 };
 
-/** `export`, `readonly`, `declare`, `local`: names and values; what bash could do with them beyond that is left out. */
-const exportNames: ShellCommand = function* (frame, args, name) {
-  const { state } = frame;
-  const words = args.filter((a) => !a.startsWith('-'));
-  if (name === 'export' && args.includes('-f')) {
-    for (const word of words) {
-      const found = state.functions.get(word);
-      if (found === undefined) throw new CommandProblem(`export: ${word}: not a function`);
-      setVariable(state, exportedFunction(word), found.source.slice(found.node.pos, found.node.end), true);
-    }
-    return 0;
-  }
-  if (args.includes('-F')) {
-    const found =
-      words.length === 0
-        ? Array.from(state.functions.keys(), (word) => `declare -f ${word}`).sort()
-        : words.filter((word) => state.functions.has(word));
-    yield* print(frame, found.map((word) => `${word}\n`).join(''));
-    return found.length < words.length ? 1 : 0;
-  }
-  if (words.length === 0 && name !== 'local') {
-    const lines = [...state.variables].filter(([, v]) => v.exported).map(([key, v]) => `export ${key}=${quoteWord(v.value)}\n`);
-    yield* print(frame, lines.sort().join(''));
-    return 0;
-  }
-  for (const word of words) {
-    const [key = '', value] = word.split(/=(.*)/s);
-    if (!NAME.test(key)) throw new CommandProblem(`${name}: ${word}: not a valid identifier`);
-    if (DECLARING_LOCALLY.has(name) && !args.includes('-g')) {
-      const isNew = state.locals.at(-1)?.has(key) === false;
-      makeLocal(state, key);
-      if (isNew && value === undefined) continue;
-    }
-    setVariable(state, key, value ?? variable(state, key) ?? '', name === 'export' ? !args.includes('-n') : undefined);
-    const made = state.variables.get(key);
-    if (made !== undefined && (name === 'readonly' || args.some((arg) => /^-[a-zA-Z]*r/.test(arg))))
-      state.variables.set(key, { ...made, fixed: true });
-  }
-  return 0;
-};
-
 const unset: ShellCommand = function* (frame, args) {
   const { state } = frame;
   for (const name of args) {
@@ -132,6 +90,15 @@ const unset: ShellCommand = function* (frame, args) {
   return 0;
 };
 
+const TIMED_OUT = 142;
+const INPUT_LOOKS_MICROS = 50_000;
+
+function* comesWithin<W>({ state }: Frame<W>, input: Pipe, micros: number): Task<boolean, W> {
+  for (let left = micros; left > 0 && !input.isReadable; left -= INPUT_LOOKS_MICROS)
+    yield* state.shared.host.sleep(Math.min(left, INPUT_LOOKS_MICROS));
+  return input.isReadable;
+}
+
 const read: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions(args, 'ersa:d:i:n:N:p:t:u:');
   const names = flags.has('a') ? [flags.get('a') ?? '', ...rest] : rest;
@@ -140,6 +107,7 @@ const read: ShellCommand = function* (frame, args) {
   const number = Number(flags.get('u') ?? '0');
   const input = number === 0 ? frame.streams.stdin : frame.streams.more?.get(number);
   if (!(input instanceof Pipe)) throw new CommandProblem(`read: ${number}: invalid file descriptor: Bad file descriptor`);
+  if (flags.has('t') && !(yield* comesWithin(frame, input, spanMicros(flags.get('t') ?? '') ?? 0))) return TIMED_OUT;
   const delimiter = flags.get('d');
   const line = yield* readLine(input, delimiter === undefined ? undefined : (utf8(delimiter)[0] ?? 0));
   const whole = line?.text ?? '';
@@ -219,6 +187,7 @@ const source: ShellCommand = function* (frame, args, name) {
   }
   const before = frame.state.args;
   if (rest.length > 0) frame.state.args = rest;
+  frame.state.sourced = [file, ...frame.state.sourced];
   try {
     return yield* frame.script(textOfBytes(answer.data), frame, file);
   } catch (error) {
@@ -226,6 +195,7 @@ const source: ShellCommand = function* (frame, args, name) {
     throw error;
   } finally {
     frame.state.args = before;
+    frame.state.sourced = frame.state.sourced.slice(1);
   }
 };
 
@@ -275,7 +245,7 @@ const help: ShellCommand = function* (frame) {
   return 0;
 };
 
-const code = (args: readonly string[], fallback: number): number => (/^\d+$/.test(args[0] ?? '') ? Number(args[0]) & 255 : fallback);
+const code = (args: readonly string[], fallback: number): number => (/^-?\d+$/.test(args[0] ?? '') ? Number(args[0]) & 255 : fallback);
 
 /* eslint-disable require-yield -- these commands wait for nothing */
 const nothing: ShellCommand = function* () {
@@ -327,7 +297,7 @@ export const BUILTINS: Readonly<Record<string, ShellCommand>> = {
     throw new ExitShell(code(args, frame.state.status));
   },
   shift: function* (frame, args) {
-    const count = levels(args);
+    const count = args[0] === '0' ? 0 : levels(args);
     if (count > frame.state.args.length) return 1;
     frame.state.args = frame.state.args.slice(count);
     return 0;
@@ -349,5 +319,5 @@ export const BUILTINS: Readonly<Record<string, ShellCommand>> = {
   readarray: mapfile,
   alias,
   unalias,
-  ...Object.fromEntries(['complete', 'compopt', 'bind', 'hash', 'enable'].map((name) => [name, nothing])),
+  ...Object.fromEntries(['complete', 'compopt', 'bind', 'enable'].map((name) => [name, nothing])),
 };

@@ -25,6 +25,11 @@ import { whichCommand } from '#ctl/shell/commands/which.ts';
 import { WRAPPERS } from '#ctl/shell/commands/wrappers.ts';
 import { DUMP_TOOLS } from '#ctl/shell/tools/dump-tools.ts';
 import { SIZE_TOOLS } from '#ctl/shell/tools/size-tools.ts';
+import { getopt } from '#ctl/shell/commands/getopt.ts';
+import { xargs } from '#ctl/shell/commands/xargs.ts';
+import { INSTALL_TOOLS } from '#ctl/shell/tools/install-tools.ts';
+import { USAGE_TOOLS } from '#ctl/shell/tools/disk-usage.ts';
+import { wget } from '#ctl/shell/tools/wget.ts';
 
 const which = whichCommand(
   (name) => findCommand(name) !== undefined,
@@ -58,6 +63,15 @@ export const TOOLS: Readonly<Record<string, ShellCommand>> = {
   openssl,
   which,
   type: which,
+  hash: which,
+  // `command NAME` is run by simple.ts.
+  command: (frame, args, name) =>
+    args[0] === '-p' || args[0] === '--' ? frame.command(['command', ...args.slice(1)], frame) : which(frame, args, name),
+  getopt,
+  wget,
+  ...INSTALL_TOOLS,
+  ...USAGE_TOOLS,
+  xargs,
 };
 
 /** What changes the shell itself, and members, whom only the terminal can start. */

@@ -20,17 +20,25 @@ export interface Options {
 }
 
 /** @param long long names and the letters that they stand for */
-export function readOptions(args: readonly string[], letters: string, long: Readonly<Record<string, string>> = {}): Options {
+export const readOptions = (args: readonly string[], letters: string, long: LongNames = {}): Options => scan(args, letters, long, false);
+
+/** The same for a command that runs another: from the first other word on, all is that one's. */
+export const readLeadingOptions = (args: readonly string[], letters: string, long: LongNames = {}): Options =>
+  scan(args, letters, long, true);
+
+type LongNames = Readonly<Record<string, string>>;
+
+function scan(args: readonly string[], letters: string, long: LongNames, endsAtWord: boolean): Options {
   const given: (readonly [string, string])[] = [];
   const rest: string[] = [];
   let unknown: string | undefined;
   for (let i = 0; i < args.length; i++) {
     const arg = args[i] ?? '';
-    if (arg === '--') {
+    if (arg === '--' && !(endsAtWord && rest.length > 0)) {
       rest.push(...args.slice(i + 1));
       break;
     }
-    if (!arg.startsWith('-') || arg === '-') {
+    if (!arg.startsWith('-') || arg === '-' || (endsAtWord && rest.length > 0)) {
       rest.push(arg);
       continue;
     }

@@ -6,13 +6,13 @@
 import type { ShellCommand } from '#ctl/shell/commands/command.ts';
 import { complain } from '#ctl/shell/frame.ts';
 
-const THERE = 'etcd, etcdctl and etcdutl are here already';
+export const THERE = 'etcd, etcdctl and etcdutl are here already';
 
 /** Names, the sentence (after `NAME: `), and the exit code: 0 where a script can go on as if it were done. */
 const SENTENCES: readonly (readonly [string, string, 0 | 1])[] = [
-  ['wget', `nothing is fetched from the network: ${THERE}; curl and http talk to the members`, 0],
   ['unzip zip', `nothing to unpack: ${THERE}`, 0],
-  ['ln install', `nothing to link or install: ${THERE}, by name and by any path`, 0],
+  ['mkfifo', 'there are no named pipes here: use `|`, `<( )` or a file', 1],
+  ['xz bzip2 zstd', 'files are compressed with gzip here', 1],
   ['chmod chown chgrp', 'files have no owners and permissions here, everything may be read and run', 0],
   ['yum dnf apt apt-get apk brew choco pacman zypper snap pip pip3 npm', `nothing to install: ${THERE}`, 0],
   [
@@ -36,9 +36,9 @@ const SENTENCES: readonly (readonly [string, string, 0 | 1])[] = [
     0,
   ],
   ['ss netstat lsof', "the members' addresses stand in `etcdctl member list -w table`", 0],
-  ['top htop', '`play status` shows the members, `jobs` what runs in this shell', 0],
+  ['top htop free', '`play status` shows the members, `jobs` what runs in this shell', 0],
   ['pkill killall', 'members are stopped with `play kill NODE`, jobs of this shell with `kill %1`', 1],
-  ['useradd groupadd su id groups passwd', 'there is one user here, and it may do everything', 0],
+  ['useradd groupadd su groups passwd', 'there is one user here, and it may do everything', 0],
   ['cfssl cfssljson certstrap keytool', 'certificates are made with `play certs` here', 1],
   ['crontab', 'nothing is scheduled here: use `while true; do …; sleep 60; done &`', 1],
   ['mount umount mkfs fdisk lsblk', "the members' disks are the playground's: `play disk` makes them slow or full", 0],

@@ -45,6 +45,17 @@ const wait: ShellCommand = function* (frame, args) {
   const names = args.filter((a) => !a.startsWith('-'));
   const own = all.list().filter((job) => !frame.state.within.includes(job.group));
   const chosen = names.length === 0 ? own : names.map((name) => all.find(name));
+  if (args.includes('-n')) {
+    while (chosen.some((job) => job !== undefined)) {
+      const first = chosen.find((job) => job?.task.done === true);
+      if (first !== undefined) {
+        all.forget(first);
+        return first.task.code;
+      }
+      yield* frame.state.shared.host.sleep(JOB_LOOKS_MICROS);
+    }
+    return 127;
+  }
   for (const [i, job] of chosen.entries()) {
     if (job === undefined) {
       yield* complain(frame, `wait: ${names[i] ?? ''}: no such job\n`);
@@ -57,6 +68,9 @@ const wait: ShellCommand = function* (frame, args) {
   for (const job of chosen) if (job !== undefined) all.forget(job);
   return names.length === 0 ? 0 : (last?.task.code ?? 0);
 };
+
+/** How often `wait -n` looks whether a job has ended. */
+const JOB_LOOKS_MICROS = 10_000;
 
 const SIGNALS: Readonly<Record<string, 'INT' | 'TERM' | 'KILL'>> = {
   '2': 'INT',

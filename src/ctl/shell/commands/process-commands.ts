@@ -22,6 +22,17 @@ const FORMS = {
 } as const satisfies Record<string, readonly [string, (member: MemberProcess) => string]>;
 
 const ps: ShellCommand = function* (frame, args) {
+  const wanted = readOptions(args, 'p:o:', { pid: 'p' }).flags.get('p');
+  if (wanted !== undefined) {
+    const job = frame.state.shared.jobs.find(wanted);
+    const name = membersOf(frame).some(({ pid }) => pid === wanted)
+      ? 'etcd'
+      : job?.task.done === false
+        ? job.text.split(' ')[0]
+        : undefined;
+    yield* print(frame, `${FORMS.short[0]}\n${name === undefined ? '' : `${wanted.padStart(7)} ?        00:00:00 ${name}\n`}`);
+    return name === undefined ? 1 : 0;
+  }
   const letters = args.join('');
   if (!/^[-auxefwA]*$/.test(letters)) {
     yield* complain(frame, 'ps: `ps aux` and `ps -ef` show the members, `jobs` what runs in this shell\n');

@@ -6,7 +6,6 @@ import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { complain } from '#ctl/shell/frame.ts';
 import { putArray, setVariable, variable } from '#ctl/shell/state.ts';
 import { readAll } from '#ctl/shell/streams.ts';
-import { linesOf } from '#ctl/shell/tools/inputs.ts';
 import { textOfBytes } from '#kernel/bytes.ts';
 
 /** The next option of the arguments. Where several stand in one word, `OPTPOS` says how far it is read. */
@@ -54,11 +53,13 @@ export const getopts: ShellCommand = function* (frame, args) {
 /** `mapfile` and `readarray`: the lines of the input as an array. */
 export const mapfile: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions(args, 'td:n:s:O:u:');
-  const lines = linesOf(textOfBytes(yield* readAll(frame.streams.stdin)));
+  const end = (flags.get('d') ?? '\n')[0] ?? '\0';
+  const lines = textOfBytes(yield* readAll(frame.streams.stdin)).split(end);
+  if (lines.at(-1) === '') lines.pop();
   const skipped = lines.slice(Number(flags.get('s') ?? '0'));
   const count = Number(flags.get('n') ?? '0');
   const array = new ShellArray(false);
-  array.append((count > 0 ? skipped.slice(0, count) : skipped).map((line) => (flags.has('t') ? line : `${line}\n`)));
+  array.append((count > 0 ? skipped.slice(0, count) : skipped).map((line) => (flags.has('t') || end === '\0' ? line : line + end)));
   putArray(frame.state, rest[0] ?? 'MAPFILE', array);
   return 0;
 };

@@ -13,6 +13,8 @@ const NAMES: Readonly<Record<string, string>> = {
   xtrace: 'x',
   pipefail: 'pipefail',
   errtrace: 'E',
+  functrace: 'T',
+  histexpand: 'H',
   monitor: 'm',
   noclobber: 'C',
   noglob: 'f',

@@ -8,8 +8,18 @@ import { endFed } from '#ctl/shell/redirect.ts';
 import { Interrupted, type Task } from '#ctl/shell/task.ts';
 import { quoteWord } from '#kernel/text/shell-quote.ts';
 
-const NUMBERS: Readonly<Record<string, string>> = { '0': 'EXIT', '1': 'HUP', '2': 'INT', '3': 'QUIT', '15': 'TERM' };
-const KNOWN = new Set(['EXIT', 'ERR', 'HUP', 'INT', 'QUIT', 'TERM', 'DEBUG', 'RETURN', 'USR1', 'USR2', 'PIPE', 'CHLD']);
+const NUMBERS: Readonly<Record<string, string>> = {
+  '0': 'EXIT',
+  '1': 'HUP',
+  '2': 'INT',
+  '3': 'QUIT',
+  '6': 'ABRT',
+  '9': 'KILL',
+  '13': 'PIPE',
+  '14': 'ALRM',
+  '15': 'TERM',
+};
+const KNOWN = new Set([...Object.values(NUMBERS), 'ERR', 'DEBUG', 'RETURN', 'USR1', 'USR2', 'CHLD']);
 
 const nameOf = (word: string): string => {
   const name = NUMBERS[word] ?? word.toUpperCase().replace(/^SIG/, '');

@@ -1,23 +1,26 @@
-/** `which`, `type` and `command -v`. */
+/** `which`, `type`, `hash` and `command -v`. */
 
 import type { ShellCommand } from '#ctl/shell/commands/command.ts';
 import { complain, print } from '#ctl/shell/frame.ts';
+import { resolvePath } from '#ctl/file-request.ts';
 
 /** @param isOwn whether a name is a command of the shell */
 export const whichCommand = (isOwn: (name: string) => boolean, isBuiltin: (name: string) => boolean): ShellCommand =>
   function* (frame, args, tool) {
     let code = 0;
+    const isTold = (tool === 'type' && !args.some((arg) => /^-[pPt]$/.test(arg))) || args.includes('-V');
     for (const name of args.filter((a) => !a.startsWith('-'))) {
-      const isProgram = frame.state.shared.host.programs.includes(name);
-      if (args.includes('-t')) {
-        const kind = frame.state.functions.has(name) ? 'function' : isBuiltin(name) ? 'builtin' : 'file';
-        if (kind !== 'file' || isProgram || isOwn(name)) yield* print(frame, `${kind}\n`);
-        else code = 1;
-      } else if (frame.state.functions.has(name)) yield* print(frame, tool === 'type' ? `${name} is a function\n` : `${name}\n`);
-      else if (isProgram || isOwn(name)) yield* print(frame, tool === 'type' ? `${name} is /usr/bin/${name}\n` : `/usr/bin/${name}\n`);
-      else {
+      const { functions, shared, cwd } = frame.state;
+      const bare = name.slice(name.lastIndexOf('/') + 1);
+      const kind = functions.has(name) ? 'function' : isBuiltin(name) && tool !== 'which' ? 'builtin' : 'file';
+      const isScript = name !== bare && (yield* shared.host.file({ type: 'list', path: resolvePath(name, cwd) })).type === 'names';
+      if (kind === 'file' && !shared.host.programs.includes(bare) && !isOwn(bare) && !isScript) {
         code = 1;
-        if (tool === 'type') yield* complain(frame, `type: ${name}: not found\n`);
+        if (isTold || tool === 'hash') yield* complain(frame, `${tool}: ${name}: not found\n`);
+      } else if (tool !== 'hash') {
+        const path = kind === 'file' && name === bare ? `/usr/bin/${name}` : name;
+        const what = { function: 'a function', builtin: 'a shell builtin', file: path }[kind];
+        yield* print(frame, `${args.includes('-t') ? kind : isTold ? `${name} is ${what}` : path}\n`);
       }
     }
     return code;

@@ -1,8 +1,8 @@
-/** Commands that run another command: sudo, env, nohup, time, timeout, watch, xargs, sh. */
+/** Commands that run another command: sudo, env, nohup, time, timeout, watch, sh. */
 
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
 import { resolvePath } from '#ctl/file-request.ts';
-import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
+import { readLeadingOptions, readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { complain, type Frame, print } from '#ctl/shell/frame.ts';
 import { empty, openFile } from '#ctl/shell/redirect.ts';
 import { guarded } from '#ctl/shell/problem.ts';
@@ -12,7 +12,8 @@ import { readAll } from '#ctl/shell/streams.ts';
 import type { Task } from '#ctl/shell/task.ts';
 import { withTraps } from '#ctl/shell/commands/traps.ts';
 import { sentence } from '#ctl/shell/words/file-words.ts';
-import { unescape } from '#ctl/shell/tools/format.ts';
+import { ExitShell } from '#ctl/shell/leave.ts';
+import { parse } from 'unbash';
 import { spanMicros } from '#ctl/shell/tools/span.ts';
 import { EMPTY_BYTES, textOfBytes } from '#kernel/bytes.ts';
 
@@ -35,14 +36,17 @@ function splitAssignments(args: readonly string[]): { readonly env: Readonly<Rec
 const sudo: ShellCommand = function* (frame, args) {
   const { env, argv } = splitAssignments(withoutOptions(args, ['-u', '-g', '-h']));
   if (argv.length === 0) return 0;
-  return yield* frame.command(argv, frame, env);
+  return yield* frame.command(['command', ...argv], frame, env);
 };
 
 const env: ShellCommand = function* (frame, args) {
-  const rest = withoutOptions(args, ['-u', '-C']);
+  const { flags, all: each, rest } = readLeadingOptions(args, 'iu:C:', { unset: 'u', 'ignore-environment': 'i' });
+  const state = fork(frame.state);
+  if (flags.has('i')) state.variables.clear();
+  for (const name of each('u')) state.variables.delete(name);
   const { env: more, argv } = splitAssignments(rest);
-  if (argv.length > 0) return yield* frame.command(argv, frame, more);
-  const all = Object.entries(environment(frame.state, more));
+  if (argv.length > 0) return yield* frame.command(['command', ...argv], { ...frame, state }, more);
+  const all = Object.entries(environment(state, more));
   yield* print(frame, all.map(([name, value]) => `${name}=${value}\n`).join(''));
   return 0;
 };
@@ -60,7 +64,14 @@ const nohup: ShellCommand = function* (frame, args) {
 };
 
 const pass: ShellCommand = function* (frame, args) {
-  return args.length === 0 ? 0 : yield* frame.command(withoutOptions(args, ['-n', '-u', '-i']), frame);
+  return args.length === 0 ? 0 : yield* frame.command(withoutOptions(args, ['-n', '-u', '-i', '-o', '-e', '-c']), frame);
+};
+
+/** A script ends with the command that takes its place. A terminal stays. */
+const exec: ShellCommand = function* (frame, args) {
+  const code = yield* frame.command(['command', ...withoutOptions(args, ['-a'])], frame);
+  if (frame.state.isFile || frame.state.options.has('c')) throw new ExitShell(code);
+  return code;
 };
 
 function* timeout<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
@@ -72,7 +83,7 @@ function* timeout<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> 
   const own = shared.scheduler.newGroup('timeout');
   const state = fork(frame.state, own);
   const task = shared.scheduler.spawn(
-    guarded({ ...frame, state }, (f) => frame.command(argv, f)),
+    guarded({ ...frame, state }, (f) => frame.command(['command', ...argv], f)),
     own,
   );
   let isLate = false;
@@ -112,55 +123,6 @@ const watch: ShellCommand = function* (frame, args) {
   }
   return 0;
 };
-
-const ARGUMENTS_MAX = 4096;
-
-function* xargs<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
-  const command: string[] = [];
-  let per = ARGUMENTS_MAX;
-  let lines = 0;
-  let delimiter: string | undefined;
-  let replace: string | undefined;
-  let skipEmpty = false;
-  let i = 0;
-  for (let arg = args[i]; arg?.startsWith('-') === true; arg = args[++i]) {
-    if (arg === '-I') replace = args[++i] ?? '{}';
-    else if (arg === '-i') replace = '{}';
-    else if (arg.startsWith('--max-args=')) per = Math.max(1, Number(arg.split('=')[1]) || 1);
-    else if (arg.startsWith('-I')) replace = arg.slice(2);
-    else if (/^-[nL]\d*$/.test(arg)) {
-      const count = Number(arg.length > 2 ? arg.slice(2) : args[++i]) || 1;
-      if (arg.startsWith('-n')) per = count;
-      else lines = count;
-    } else if (arg === '-d' || arg.startsWith('-d') || arg.startsWith('--delimiter=')) {
-      const given = arg === '-d' ? (args[++i] ?? '') : arg.replace(/^(-d|--delimiter=)/, '');
-      delimiter = textOfBytes(unescape(given));
-    } else if (arg === '-r' || arg === '--no-run-if-empty') skipEmpty = true;
-    else if (arg === '-P') i++;
-    else if (arg !== '-0' && arg !== '-t' && !/^-P\d+$/.test(arg)) throw new CommandProblem(`xargs: option ${arg} is not supported here`);
-  }
-  command.push(...args.slice(i));
-  if (command.length === 0) command.push('echo');
-  const text = textOfBytes(yield* readAll(frame.streams.stdin));
-  const quiet = { ...frame, streams: { ...frame.streams, stdin: Pipe.of(EMPTY_BYTES), typed: false } };
-  const wordsOf = (some: string): readonly string[] =>
-    (some.match(/(?:"[^"\n]*"|'[^'\n]*'|\\.|\S)+/g) ?? []).map((word) => word.replace(/"([^"]*)"|'([^']*)'|\\(.)/g, '$1$2$3'));
-  const separator = args.slice(0, i).includes('-0') ? '\0' : delimiter;
-  const whole = text.split('\n').filter((line) => line.trim() !== '');
-  const items =
-    separator !== undefined ? text.split(separator).filter((item) => item !== '') : replace !== undefined ? whole : wordsOf(text);
-  let code = 0;
-  const run = function* (argv: readonly string[]): Task<void, W> {
-    const ended = yield* frame.command(argv, quiet);
-    if (ended !== 0) code = ended > 125 ? 124 : 123;
-  };
-  if (replace !== undefined) for (const item of items) yield* run(command.map((word) => word.replaceAll(replace ?? '{}', item)));
-  else if (lines > 0)
-    for (let from = 0; from < whole.length; from += lines) yield* run([...command, ...wordsOf(whole.slice(from, from + lines).join(' '))]);
-  else if (items.length > 0 || !skipEmpty)
-    for (let from = 0; from < Math.max(1, items.length); from += per) yield* run([...command, ...items.slice(from, from + per)]);
-  return code;
-}
 
 const LOCK_LOOKS_MICROS = 100_000;
 
@@ -206,12 +168,14 @@ const flock: ShellCommand = function* (frame, args) {
 
 /** `sh -c TEXT`, `sh FILE`, `sh` with a script as its input. */
 function* sh<W>(frame: Frame<W>, args: readonly string[], name: string): Task<number, W> {
-  const { flags, rest } = readOptions(args, 'cexuilao:');
+  const { flags, rest } = readLeadingOptions(args, 'cexuilasno:');
   const state = childShell(frame.state);
   state.isFile = !flags.has('c');
   for (const letter of 'cexua') if (flags.has(letter)) state.options.add(letter);
   if (flags.get('o') === 'pipefail') state.options.add('pipefail');
   const run = function* (text: string, title: string, words: readonly string[]): Task<number, W> {
+    if (flags.has('n') && (parse(text).errors ?? []).length > 0) throw new CommandProblem(`${title}: syntax error`, 2);
+    if (flags.has('n')) return 0;
     state.args = words;
     state.name = title;
     const own = { ...frame, state };
@@ -222,7 +186,7 @@ function* sh<W>(frame: Frame<W>, args: readonly string[], name: string): Task<nu
     if (first === undefined) throw new CommandProblem(`${name}: -c: option requires an argument`, 2);
     return yield* run(first, rest[1] ?? name, rest.slice(2));
   }
-  if (first !== undefined) {
+  if (first !== undefined && !flags.has('s')) {
     const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(first, frame.state.cwd) });
     if (answer.type !== 'data')
       throw new CommandProblem(`${name}: ${first}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`, 127);
@@ -232,7 +196,7 @@ function* sh<W>(frame: Frame<W>, args: readonly string[], name: string): Task<nu
     yield* complain(frame, `${name}: this is a shell already\n`);
     return 0;
   }
-  return yield* run(textOfBytes(yield* readAll(frame.streams.stdin)), name, []);
+  return yield* run(textOfBytes(yield* readAll(frame.streams.stdin)), name, rest);
 }
 
 export const WRAPPERS: Readonly<Record<string, ShellCommand>> = {
@@ -242,15 +206,14 @@ export const WRAPPERS: Readonly<Record<string, ShellCommand>> = {
   timeout,
   flock,
   watch,
-  xargs,
   sh,
   bash: sh,
   dash: sh,
   zsh: sh,
   nice: pass,
-  command: pass,
+  ionice: pass,
   builtin: pass,
-  exec: pass,
+  exec,
   stdbuf: pass,
   setsid: pass,
 };

@@ -12,6 +12,7 @@ import type { Task } from '#ctl/shell/task.ts';
 import { unpack } from '#files/unpack.ts';
 import { bytesOfText, concatBytes, EMPTY_BYTES, textOfBytes, type Bytes } from '#kernel/bytes.ts';
 import { writeWhole } from '#ctl/shell/tools/whole-file.ts';
+import { matchesPattern } from '#ctl/shell/words/pattern.ts';
 
 const NOTHING_TO_UNPACK = 'nothing to unpack: etcd, etcdctl and etcdutl are here already';
 const BLOCK = 512;
@@ -138,6 +139,9 @@ function* gather<W>(frame: Frame<W>, folder: string, name: string): Task<readonl
   return members;
 }
 
+const isExcluded = ({ name }: Member, patterns: readonly string[]): boolean =>
+  patterns.some((pattern) => matchesPattern(`/${name}/`, [{ text: `*/${pattern.replace(/^\//, '')}/*`, literal: false }]));
+
 const LONG = {
   create: 'c',
   extract: 'x',
@@ -149,6 +153,8 @@ const LONG = {
   file: 'f',
   directory: 'C',
   'strip-components': 'S',
+  exclude: 'X',
+  'remove-files': 'R',
   'no-same-owner': 'o',
 };
 
@@ -156,7 +162,12 @@ const LONG = {
 const tar: ShellCommand = function* (frame, args) {
   const [first = '', ...others] = args;
   // The first word needs no dash.
-  const { flags, rest, unknown } = readOptions([/^[A-Za-z]+$/.test(first) ? `-${first}` : first, ...others], 'cxtzvopjkf:C:S:', LONG);
+  const {
+    flags,
+    all: each,
+    rest,
+    unknown,
+  } = readOptions([/^[A-Za-z]+$/.test(first) ? `-${first}` : first, ...others], 'cxtzvopjkPRf:C:S:X:', LONG);
   if (unknown !== undefined) throw new CommandProblem(`tar: option -${unknown} is not supported here`, 2);
   const folder = resolvePath(flags.get('C') ?? '.', frame.state.cwd);
   const file = flags.get('f') ?? '-';
@@ -166,7 +177,7 @@ const tar: ShellCommand = function* (frame, args) {
   if (flags.has('c')) {
     if (rest.length === 0) throw new CommandProblem('tar: Cowardly refusing to create an empty archive', 2);
     const members: Member[] = [];
-    for (const name of rest) members.push(...(yield* gather(frame, folder, name)));
+    for (const name of rest) members.push(...(yield* gather(frame, folder, name)).filter((member) => !isExcluded(member, each('X'))));
     const { host } = frame.state.shared;
     const seconds = Math.floor((host.epochMillis() + host.now() / 1000) / 1000);
     const archive = concatBytes([...members.map((member) => memberBytes(member, seconds)), new Uint8Array(2 * BLOCK)]);
@@ -174,6 +185,9 @@ const tar: ShellCommand = function* (frame, args) {
     if (flags.has('v')) yield* (isPlain ? complain : print)(frame, list(members));
     if (isPlain) yield* print(frame, data);
     else yield* writeWhole(frame, 'tar', path, data);
+    if (flags.has('R'))
+      for (const { name } of members.toReversed())
+        yield* ask(frame, { type: 'remove', path: resolvePath(name, rest[0]?.startsWith('/') === true ? '/' : folder), recursive: false });
     return 0;
   }
   if (!flags.has('x') && !flags.has('t')) throw new CommandProblem("tar: You must specify one of the '-ctx' options", 2);
@@ -181,6 +195,8 @@ const tar: ShellCommand = function* (frame, args) {
     ? ({ type: 'data', data: yield* readAll(frame.streams.stdin) } as const)
     : yield* ask(frame, { type: 'read', path });
   if (answer.type !== 'data') {
+    // What a tutorial unpacks was never fetched; a backup that is checked has to be there.
+    if (flags.has('t')) throw new CommandProblem(`tar: ${file}: Cannot open: No such file or directory`, 2);
     yield* complain(frame, `tar: ${NOTHING_TO_UNPACK}\n`);
     return 0;
   }

@@ -30,6 +30,15 @@ function sizeOf(name: string, text: string): number {
   return Number(digits) * factor;
 }
 
+/** ` (4.1 MB, 3.9 MiB)`: scripts count the fields of this line. */
+function roundSizes(bytes: number): string {
+  const inUnit = (base: number, small: string, large: string): readonly string[] => {
+    const [value, unit] = bytes < base ** 2 ? [bytes / base, small] : [bytes / base ** 2, large];
+    return value < 1 ? [] : [`${value.toFixed(value < 10 ? 1 : 0)} ${unit}`];
+  };
+  return bytes < 1000 ? '' : ` (${[...inUnit(1000, 'kB', 'MB'), ...inUnit(1024, 'KiB', 'MiB')].join(', ')})`;
+}
+
 const dd: ShellCommand = function* (frame, args) {
   const given = new Map(args.map((arg) => arg.split(/=(.*)/s)).map(([name = '', value = '']) => [name, value]));
   const strange = Array.from(given.keys()).find((name) => !/^(if|of|bs|ibs|obs|count|skip|seek|conv|status|iflag|oflag)$/.test(name));
@@ -62,7 +71,8 @@ const dd: ShellCommand = function* (frame, args) {
   }
   const bytes = Math.max(0, seen - skipped);
   const records = `${Math.floor(bytes / block)}+${bytes % block > 0 ? 1 : 0}`;
-  const copied = given.get('status') === 'noxfer' ? '' : `${bytes} bytes copied, 0.001 s, ${(bytes / 1000).toFixed(1)} MB/s\n`;
+  const copied =
+    given.get('status') === 'noxfer' ? '' : `${bytes} bytes${roundSizes(bytes)} copied, 0.001 s, ${(bytes / 1000).toFixed(1)} MB/s\n`;
   if (given.get('status') !== 'none') yield* complain(frame, `${records} records in\n${records} records out\n${copied}`);
   return 0;
 };

@@ -1,16 +1,22 @@
-/** Tools over files: ls, rm, mkdir, rmdir, touch, cp, mv, stat, du, mktemp. */
+/** Tools over files: ls, rm, mkdir, rmdir, touch, cp, mv, stat, mktemp. */
 
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
-import { resolvePath, type FileAnswer, type PlainFileRequest, type FolderEntry } from '#ctl/file-request.ts';
+import { fileFailure, resolvePath, type FileAnswer, type PlainFileRequest, type FolderEntry } from '#ctl/file-request.ts';
 import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { sentence } from '#ctl/shell/words/file-words.ts';
 import { complain, type Frame, print } from '#ctl/shell/frame.ts';
 import type { Task } from '#ctl/shell/task.ts';
 import { EMPTY_BYTES } from '#kernel/bytes.ts';
 import { calendar, formatDate } from '#ctl/text/dates.ts';
+import { scaled } from '#ctl/shell/tools/size-tools.ts';
 
-const ask = <W>(frame: Frame<W>, request: PlainFileRequest): Task<FileAnswer, W> => frame.state.shared.host.file(request);
-const full = <W>(frame: Frame<W>, name: string): string => resolvePath(name, frame.state.cwd);
+/** An empty name is no file: `rm -rf "$unset"` must not mean the present folder. */
+const full = <W>(frame: Frame<W>, name: string): string => (name === '' ? '' : resolvePath(name, frame.state.cwd));
+
+function* ask<W>(frame: Frame<W>, request: PlainFileRequest): Task<FileAnswer, W> {
+  if (request.path === '' || (request.type === 'rename' && request.to === '')) return fileFailure('ENOENT');
+  return yield* frame.state.shared.host.file(request);
+}
 
 const ls: ShellCommand = function* (frame, args) {
   const { flags, rest, unknown } = readOptions(args, 'la1htrRAdFSG', { all: 'a', color: 'G' });
@@ -24,7 +30,7 @@ const ls: ShellCommand = function* (frame, args) {
     return flags.has('r') ? sorted.toReversed() : sorted;
   };
   const textOf = (entries: readonly FolderEntry[], total: boolean): string =>
-    flags.has('l') ? longList(frame, entries, total) : entries.map((e) => `${e.name}\n`).join('');
+    flags.has('l') ? longList(frame, entries, total, flags.has('h')) : entries.map((e) => `${e.name}\n`).join('');
   const isHidden = ({ name }: FolderEntry): boolean => !flags.has('a') && !flags.has('A') && name.startsWith('.');
   const files: FolderEntry[] = [];
   const folders: { readonly name: string; readonly entries: readonly FolderEntry[] }[] = [];
@@ -53,15 +59,16 @@ function* again<W>(frame: Frame<W>, args: readonly string[], name: string): Task
   return yield* ls(frame, [...args.filter((a) => a.startsWith('-')), name], 'ls');
 }
 
-function longList<W>(frame: Frame<W>, entries: readonly FolderEntry[], total: boolean): string {
+function longList<W>(frame: Frame<W>, entries: readonly FolderEntry[], total: boolean, isScaled: boolean): string {
+  const size = ({ bytes }: FolderEntry): string => (isScaled ? scaled(bytes, 'iec') : String(bytes));
   const { host } = frame.state.shared;
   const date = ({ changedAt = 0 }: FolderEntry): string => {
     const when = calendar(host.epochMillis() + Math.floor(changedAt / 1000));
     return `${when.monthName} ${String(when.day).padStart(2)} ${when.hour}:${when.minute}`;
   };
-  const width = Math.max(1, ...entries.map((e) => String(e.bytes).length));
+  const width = Math.max(1, ...entries.map((e) => size(e).length));
   const lines = entries.map(
-    (e) => `${e.folder ? 'drwx------ 2' : '-rw------- 1'} you you ${String(e.bytes).padStart(width)} ${date(e)} ${e.name}\n`,
+    (e) => `${e.folder ? 'drwx------ 2' : '-rw------- 1'} you you ${size(e).padStart(width)} ${date(e)} ${e.name}\n`,
   );
   return (total ? `total ${Math.ceil(entries.reduce((sum, e) => sum + e.bytes, 0) / 1024)}\n` : '') + lines.join('');
 }
@@ -130,19 +137,28 @@ const mkdir: ShellCommand = function* (frame, args) {
   );
 };
 
-const touch: ShellCommand = (frame, args) =>
-  each(
+const touch: ShellCommand = function* (frame, args) {
+  const { flags, rest } = readOptions(args, 'amct:d:');
+  if (flags.has('t') || flags.has('d')) yield* complain(frame, 'touch: a file gets the present time here: `sleep` makes it older\n');
+  return yield* each(
     frame,
-    readOptions(args, 'amct:d:').rest,
+    rest,
     (path) => ({ type: 'write', path, data: EMPTY_BYTES, append: true }),
     (n) => `touch: cannot touch '${n}'`,
   );
+};
+
+const lastName = (name: string): string => name.replace(/\/+$/, '').replace(/.*\//, '');
+
+/** What `-v` says. @param path where it went */
+const arrow = <W>(frame: Frame<W>, name: string, to: string, path: string): string =>
+  `'${name}' -> '${path === full(frame, to) ? to : `${to.replace(/\/$/, '')}/${lastName(name)}`}'\n`;
 
 /** Where `cp a b` and `mv a b` put it: into a folder of that name, or under the name. */
 function* target<W>(frame: Frame<W>, name: string, to: string): Task<string, W> {
   const path = full(frame, to);
   const there = yield* ask(frame, { type: 'list', path });
-  return there.type === 'names' && there.folder ? resolvePath(name.slice(name.lastIndexOf('/') + 1), path) : path;
+  return there.type === 'names' && there.folder ? resolvePath(lastName(name), path) : path;
 }
 
 function* operands<W>(
@@ -151,7 +167,8 @@ function* operands<W>(
   args: readonly string[],
   letters: string,
 ): Task<{ readonly from: readonly string[]; readonly to: string; readonly flags: ReadonlyMap<string, string> }, W> {
-  const { flags, rest } = readOptions(args, letters, { recursive: 'r' });
+  const { flags, all, rest: names } = readOptions(args, `${letters}t:`, { recursive: 'r', archive: 'a', 'target-directory': 't' });
+  const rest = [...names, ...all('t')];
   const to = rest.at(-1);
   if (to === undefined) throw new CommandProblem(`${tool}: missing file operand`);
   if (rest.length < 2) throw new CommandProblem(`${tool}: missing destination file operand after '${to}'`);
@@ -183,18 +200,24 @@ function* copy<W>(frame: Frame<W>, from: string, to: string, recursive: boolean,
 }
 
 const cp: ShellCommand = function* (frame, args) {
-  const { from, to, flags } = yield* operands(frame, 'cp', args, 'rRapfvi');
+  const { from, to, flags } = yield* operands(frame, 'cp', args, 'rRapfvin');
   const recursive = flags.has('r') || flags.has('R') || flags.has('a');
   let code = 0;
-  for (const name of from) code = Math.max(code, yield* copy(frame, full(frame, name), yield* target(frame, name, to), recursive, name));
+  for (const name of from) {
+    const path = yield* target(frame, name, to);
+    if (flags.has('n') && (yield* ask(frame, { type: 'list', path })).type === 'names') continue;
+    code = Math.max(code, yield* copy(frame, full(frame, name), path, recursive, name));
+    if (flags.has('v') && code === 0) yield* print(frame, arrow(frame, name, to, path));
+  }
   return code;
 };
 
 const mv: ShellCommand = function* (frame, args) {
-  const { from, to } = yield* operands(frame, 'mv', args, 'fivn');
+  const { from, to, flags } = yield* operands(frame, 'mv', args, 'fivn');
   let code = 0;
   for (const name of from) {
     const path = yield* target(frame, name, to);
+    if (flags.has('n') && (yield* ask(frame, { type: 'list', path })).type === 'names') continue;
     code = Math.max(
       code,
       yield* each(
@@ -204,6 +227,7 @@ const mv: ShellCommand = function* (frame, args) {
         (n) => `mv: cannot stat '${n}'`,
       ),
     );
+    if (flags.has('v') && code === 0) yield* print(frame, `renamed ${arrow(frame, name, to, path)}`);
   }
   return code;
 };
@@ -219,22 +243,9 @@ export function* walk<W>(frame: Frame<W>, name: string): Task<readonly { readonl
   return out;
 }
 
-const human = (bytes: number): string =>
-  bytes < 1024 ? `${bytes}` : bytes < 1024 ** 2 ? `${(bytes / 1024).toFixed(1)}K` : `${(bytes / 1024 ** 2).toFixed(1)}M`;
-
-const du: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'shabckm');
-  for (const root of rest.length === 0 ? ['.'] : rest) {
-    const all = yield* walk(frame, root);
-    const bytes = all.reduce((sum, { entry }) => sum + entry.bytes, 0);
-    yield* print(frame, `${flags.has('h') ? human(bytes) : flags.has('b') ? bytes : Math.ceil(bytes / 1024)}\t${root}\n`);
-  }
-  return 0;
-};
-
 const stat: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'c:f:', { format: 'c' });
-  const form = flags.get('c') ?? flags.get('f');
+  const { flags, rest } = readOptions(args, 'c:f:p:', { format: 'c', printf: 'p' });
+  const form = flags.get('c') ?? flags.get('f') ?? flags.get('p')?.replaceAll('\\n', '\n');
   const { host } = frame.state.shared;
   for (const name of rest)
     for (const { entry } of (yield* walk(frame, name)).slice(0, 1)) {
@@ -257,7 +268,7 @@ const stat: ShellCommand = function* (frame, args) {
         frame,
         form === undefined
           ? `  File: ${name}\n  Size: ${entry.bytes}\t${kind}\nModify: ${values['y'] ?? ''}\n`
-          : `${form.replace(/%([a-zA-Z])/g, (all, letter: string) => values[letter] ?? all)}\n`,
+          : `${form.replace(/%([a-zA-Z])/g, (all, letter: string) => values[letter] ?? all)}${flags.has('p') ? '' : '\n'}`,
       );
     }
   return 0;
@@ -265,22 +276,25 @@ const stat: ShellCommand = function* (frame, args) {
 
 /** `mktemp`: the next name that is free. */
 const mktemp: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'dqup:t', { directory: 'd', tmpdir: 'p' });
+  const { flags, rest } = readOptions(args, 'dqup:tS:', { suffix: 'S', directory: 'd', tmpdir: 'p' });
   const [template = 'tmp.XXXXXXXXXX'] = rest;
   const marks = /X{3,}(?=[^X]*$)/.exec(template)?.[0];
   if (marks === undefined) throw new CommandProblem(`mktemp: too few X's in template '${template}'`);
   const folder = flags.get('p') ?? (rest.length === 0 || flags.has('t') ? '/tmp' : undefined);
   for (let number = 1; ; number++) {
-    const name = template.replace(/X{3,}(?=[^X]*$)/, String(number).padStart(marks.length, '0'));
-    const path = full(frame, folder === undefined ? name : `${folder}/${name}`);
+    const name = template.replace(/X{3,}(?=[^X]*$)/, String(number).padStart(marks.length, '0')) + (flags.get('S') ?? '');
+    const shown = folder === undefined ? name : `${folder}/${name}`;
+    const path = full(frame, shown);
     if ((yield* ask(frame, { type: 'list', path })).type !== 'error') continue;
-    const made = yield* ask(
-      frame,
-      flags.has('d') ? { type: 'mkdir', path, parents: false } : { type: 'write', path, data: EMPTY_BYTES, append: false },
-    );
-    if (made.type === 'error')
+    const made = flags.has('u')
+      ? undefined
+      : yield* ask(
+          frame,
+          flags.has('d') ? { type: 'mkdir', path, parents: false } : { type: 'write', path, data: EMPTY_BYTES, append: false },
+        );
+    if (made?.type === 'error')
       throw new CommandProblem(`mktemp: failed to create file via template '${template}': ${sentence(made.message)}`);
-    yield* print(frame, `${path}\n`);
+    yield* print(frame, `${shown}\n`);
     return 0;
   }
 };
@@ -300,7 +314,7 @@ export const FILE_TOOLS: Readonly<Record<string, ShellCommand>> = {
   touch,
   cp,
   mv,
-  du,
+  unlink: rm,
   stat,
   mktemp,
   realpath,

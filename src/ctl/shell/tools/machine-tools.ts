@@ -7,11 +7,12 @@ import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { isListening } from '#ctl/shell/special-files.ts';
 import { complain, print } from '#ctl/shell/frame.ts';
 import { readAll } from '#ctl/shell/streams.ts';
-import { daysUntil, formatDate } from '#ctl/text/dates.ts';
+import { daysUntil, formatDate, MONTHS } from '#ctl/text/dates.ts';
 import { openInputs, readLines } from '#ctl/shell/tools/inputs.ts';
 import { spanMicros } from '#ctl/shell/tools/span.ts';
 import { civilDate } from '#kernel/calendar.ts';
 import { toHex, type Bytes } from '#kernel/bytes.ts';
+import { walk } from '#ctl/shell/tools/file-tools.ts';
 
 const sleep: ShellCommand = function* (frame, args) {
   if (args.length === 0) throw new CommandProblem('sleep: missing operand');
@@ -40,10 +41,18 @@ function monthsLater(millis: number, months: number): number {
 }
 
 /** `@SECONDS`, `2024-01-31 12:00`, `now`, `yesterday`, `7 days ago`, `-1 hour`: Unix milliseconds. */
-function dateOf(text: string, now: number): number | undefined {
+function dateOf(given: string, now: number): number | undefined {
+  // As openssl and date write it: `Jan  5 10:00:00 2025 GMT`.
+  const text = given.replace(
+    /^(?:\w{3} )?(\w{3}) +(\d+) ([\d:]+) (?:UTC )?(\d{4})(?: GMT)?/,
+    (all, name: string, day: string, time: string, year: string) => {
+      const month = MONTHS.findIndex((one) => one.startsWith(name)) + 1;
+      return month === 0 ? all : `${year}-${String(month).padStart(2, '0')}-${day.padStart(2, '0')} ${time}`;
+    },
+  );
   if (/^@-?\d{1,11}$/.test(text)) return Number(text.slice(1)) * 1000;
   const [whole = '', year, month, day, hour = '0', minute = '0', second = '0'] =
-    /^\s*(\d{4})-?(\d\d)-?(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.\d+)?)?)?(?:Z| ?UTC)?(?=\s|$)/.exec(text) ?? [];
+    /^\s*(\d{4})-?(\d\d)-?(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.\d+)?)?)?(?:Z| ?UTC| ?\+00:?00)?(?=\s|$)/.exec(text) ?? [];
   const seconds = daysUntil(Number(year), Number(month), Number(day)) * 86_400 + Number(hour) * 3600 + Number(minute) * 60 + Number(second);
   let millis = whole === '' ? now : seconds * 1000;
   const rest = text
@@ -63,17 +72,30 @@ function dateOf(text: string, now: number): number | undefined {
   return rest.trim() === '' ? millis : undefined;
 }
 
+const DATE_FORMS: readonly (readonly [flag: RegExp, format: string])[] = [
+  [/^(?:-I|--iso.*=)s/, '%FT%T+00:00'],
+  [/^(?:-I|--iso.*=)m/, '%FT%R+00:00'],
+  [/^--rfc-3339=s/, '%F %T+00:00'],
+  [/^--rfc-3339=n/, '%F %T.%N+00:00'],
+  [/^(?:-I|--iso|--rfc-3339)/, '%F'],
+  [/^-u?R/, '%a, %d %b %Y %T %z'],
+];
+
 const date: ShellCommand = function* (frame, args) {
   const { host } = frame.state.shared;
-  const micros = host.now();
-  const format = args.find((a) => a.startsWith('+'))?.slice(1);
-  const iso = args.some((a) => a.startsWith('-I') || a.startsWith('--iso'));
-  const at = args.findIndex((a) => a === '-d' || a === '-s' || a.startsWith('--date') || a.startsWith('--set'));
-  const wanted = at < 0 ? undefined : (/^--date=(.*)$/.exec(args[at] ?? '')?.[1] ?? args[at + 1] ?? '');
+  const { flags, rest } = readOptions(
+    args.filter((arg) => !arg.startsWith('-I')),
+    'uRd:s:r:',
+    { date: 'd', set: 's', reference: 'r' },
+  );
+  const format = rest.find((a) => a.startsWith('+'))?.slice(1) ?? DATE_FORMS.find(([flag]) => args.some((arg) => flag.test(arg)))?.[1];
+  const wanted = flags.get('d') ?? flags.get('s');
+  const file = flags.get('r');
+  const micros = file === undefined ? host.now() : ((yield* walk(frame, file))[0]?.entry.changedAt ?? 0);
   const present = host.epochMillis() + Math.floor(micros / 1000);
   const millis = wanted === undefined ? present : dateOf(wanted, present);
   if (millis === undefined) throw new CommandProblem(`date: invalid date '${wanted ?? ''}'`);
-  yield* print(frame, `${formatDate(millis, micros, format ?? (iso ? '%F' : '%a %b %e %T UTC %Y'))}\n`);
+  yield* print(frame, `${formatDate(millis, micros, format ?? '%a %b %e %T UTC %Y')}\n`);
   return 0;
 };
 
@@ -120,13 +142,16 @@ const nc: ShellCommand = function* (frame, args, name) {
   return isThere ? 0 : 1;
 };
 
-const basename: ShellCommand = function* (frame, [path = '', suffix = '']) {
+const basename: ShellCommand = function* (frame, args) {
+  const { flags, rest } = readOptions(args, 's:', { suffix: 's' });
+  const [path = '', suffix = flags.get('s') ?? ''] = rest;
   const name = path.replace(/\/+$/, '').replace(/.*\//, '');
   yield* print(frame, `${suffix !== '' && name !== suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`);
   return 0;
 };
 
-const dirname: ShellCommand = function* (frame, [path = '']) {
+const dirname: ShellCommand = function* (frame, args) {
+  const [path = ''] = readOptions(args, '').rest;
   const cut = path.replace(/\/+$/, '').lastIndexOf('/');
   yield* print(frame, `${cut < 0 ? '.' : path.slice(0, Math.max(1, cut))}\n`);
   return 0;
@@ -169,6 +194,9 @@ export const MACHINE_TOOLS: Readonly<Record<string, ShellCommand>> = {
   logger: nothing,
   tput: nothing,
   stty: nothing,
+  // The one user may do everything, and scripts that ask want to hear that.
+  id: (frame, args) =>
+    says(args.some((a) => /^-\w*n/.test(a)) ? 'you' : args[0]?.startsWith('-') === true ? '0' : 'uid=0(you) gid=0(you)')(frame, args, 'id'),
   whoami: says('you'),
   tty: says('/dev/pts/0'),
   nproc: says('1'),

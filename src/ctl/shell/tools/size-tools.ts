@@ -23,24 +23,29 @@ export function sizeOf(text: string): number {
 const POWERS = ['', 'K', 'M', 'G', 'T', 'P', 'E'];
 
 /** Rounded up, with one decimal below 10. */
-function scaled(value: number, scale: string): string {
+export function scaled(value: number, scale: string, decimals?: number): string {
   const base = scale === 'si' ? 1000 : 1024;
   const power = POWERS.findIndex((_, i) => Math.ceil(value / base ** i) < base);
   if (power <= 0) return String(Math.ceil(value));
   const tenths = Math.ceil((value * 10) / base ** power);
-  return `${tenths < 100 ? (tenths / 10).toFixed(1) : Math.ceil(tenths / 10)}${POWERS[power] ?? ''}${scale === 'iec-i' ? 'i' : ''}`;
+  const places = decimals ?? (tenths < 100 ? 1 : 0);
+  return `${(Math.ceil((value * 10 ** places) / base ** power) / 10 ** places).toFixed(places)}${POWERS[power] ?? ''}${scale === 'iec-i' ? 'i' : ''}`;
 }
 
 const numfmt: ShellCommand = function* (frame, args) {
-  const { flags, rest, unknown } = readOptions(args, 'T:F:S:', { to: 'T', from: 'F', suffix: 'S' });
+  const { flags, rest, unknown } = readOptions(args, 'T:F:S:f:', { format: 'f', to: 'T', from: 'F', suffix: 'S' });
   if (unknown !== undefined) throw new CommandProblem(`numfmt: option ${unknown} is not supported here (--to, --from and --suffix are)`);
   const [to, from] = [flags.get('T'), flags.get('F')];
+  const [, decimals] = /\.(\d)f/.exec(flags.get('f') ?? '') ?? [];
   if (to !== undefined && !/^(?:si|iec|iec-i)$/.test(to)) throw new CommandProblem(`numfmt: invalid argument '${to}' for '--to'`);
   for (const line of rest.length > 0 ? rest : yield* readLines([{ name: '-', pipe: frame.streams.stdin }])) {
     const [, digits, unit = '', binary, after = ''] = /^\s*(\d+(?:\.\d+)?)(?:([KMGTPE])(i)?)?(\s.*)?$/.exec(line) ?? [];
     if (digits === undefined || (unit !== '' && from === undefined)) throw new CommandProblem(`numfmt: invalid number: '${line}'`, 2);
     const value = Number(digits) * (from === 'iec' || binary !== undefined ? 1024 : 1000) ** POWERS.indexOf(unit);
-    yield* print(frame, `${to === undefined ? Math.ceil(value) : scaled(value, to)}${flags.get('S') ?? ''}${after}\n`);
+    yield* print(
+      frame,
+      `${to === undefined ? Math.ceil(value) : scaled(value, to, decimals === undefined ? undefined : Number(decimals))}${flags.get('S') ?? ''}${after}\n`,
+    );
   }
   return 0;
 };

@@ -6,7 +6,7 @@ import { CommandProblem, EndingProblem } from '#ctl/shell/command-problem.ts';
 import { parse, type ArrayValue, type Assignment, type Command, type Word } from 'unbash';
 import { ShellArray } from '#ctl/shell/words/arrays.ts';
 import { expandOne, expandWords, itemKey } from '#ctl/shell/words/expand.ts';
-import { keyIn } from '#ctl/shell/words/numbers.ts';
+import { keyIn, numberIn } from '#ctl/shell/words/numbers.ts';
 import type { Frame } from '#ctl/shell/frame.ts';
 import { arrayNamed, makeLocal, ownArray, putArray, setVariable, variable } from '#ctl/shell/state.ts';
 import type { Task } from '#ctl/shell/task.ts';
@@ -34,7 +34,9 @@ export function* assign<W>(part: Assignment, frame: Frame<W>, named = false): Ta
   } else if (index === undefined) {
     const text = yield* expandOne(frame, value);
     if (state.variables.get(name)?.fixed === true && !state.isFile) throw new EndingProblem(`${name}: readonly variable`);
-    setVariable(state, name, append ? (variable(state, name) ?? '') + text : text);
+    if (state.variables.get(name)?.isInteger === true)
+      setVariable(state, name, String(numberIn(frame, text) + (append ? numberIn(frame, name) : 0)));
+    else setVariable(state, name, append ? (variable(state, name) ?? '') + text : text);
   } else yield* assignItem(name, index, value, frame, append);
 }
 

@@ -9,7 +9,7 @@ import type { Frame } from '#ctl/shell/frame.ts';
 import { evaluated, keyIn, numberIn } from '#ctl/shell/words/numbers.ts';
 import { applyOperation } from '#ctl/shell/words/parameter.ts';
 import { compile, patternSource, type PatternPiece } from '#ctl/shell/words/pattern.ts';
-import { arrayNamed, endingCode, variable, namesWith } from '#ctl/shell/state.ts';
+import { arrayNamed, endingCode, variable, namesWith, type ShellState } from '#ctl/shell/state.ts';
 import type { Task } from '#ctl/shell/task.ts';
 import { unescape } from '#ctl/shell/tools/format.ts';
 import { textOfBytes } from '#kernel/bytes.ts';
@@ -27,6 +27,11 @@ class Fields {
 
   add(text: string, literal = true): void {
     (this.#open ??= []).push({ text, literal });
+  }
+
+  /** All as one word, with blanks between the items of an array. */
+  joined(): readonly PatternPiece[] {
+    return this.done.flatMap((field, i) => (i === 0 ? field : [{ text: ' ', literal: true }, ...field]));
   }
 
   close(): void {
@@ -90,7 +95,7 @@ export function* expandPattern<W>(frame: Frame<W>, word: Word): Task<readonly Pa
   fields.add('');
   yield* addWord(frame, word, fields, 'whole');
   fields.close();
-  return fields.done.flat();
+  return fields.joined();
 }
 
 function* expandFields<W>(frame: Frame<W>, word: Word): Task<PatternPiece[][], W> {
@@ -123,6 +128,12 @@ function* addPart<W>(frame: Frame<W>, part: WordPart, fields: Fields, quoting: Q
   const quoted = quoting !== 'split';
   const put = (text: string): void =>
     quoted ? fields.add(text, quoting === 'quoted' || !/[*?[]/.test(text)) : fields.split(text, variable(frame.state, 'IFS') ?? ' \t\n');
+  const putEach = (items: readonly string[]): void => {
+    for (const [i, item] of items.entries()) {
+      if (i > 0) fields.close();
+      put(item);
+    }
+  };
   switch (part.type) {
     case 'Literal':
     case 'SingleQuoted':
@@ -133,6 +144,8 @@ function* addPart<W>(frame: Frame<W>, part: WordPart, fields: Fields, quoting: Q
     case 'LocaleString': {
       const only = part.parts.length === 1 ? part.parts[0] : undefined;
       if (only !== undefined && isAllArguments(only)) return addArguments(frame, fields);
+      if (only?.type === 'ParameterExpansion' && isAllItems(only) && takenWord(frame, only) !== undefined)
+        return yield* addPart(frame, only, fields, 'quoted');
       if (only?.type === 'ParameterExpansion' && (isAllItems(only) || isChangedArguments(only)))
         return addItems(joinedIfStar(frame, only, yield* itemsOf(frame, only)), fields);
       fields.add('');
@@ -148,20 +161,44 @@ function* addPart<W>(frame: Frame<W>, part: WordPart, fields: Fields, quoting: Q
     case 'BraceExpansion':
       return fields.add(part.text); // what expandBraces left is no expansion
     case 'SimpleExpansion':
-      if (!quoted && isAllArguments(part)) return addArguments(frame, fields);
+      if (isAllArguments(part)) return putEach(frame.state.args);
       return put(specialValue(frame, part.text.slice(1)));
-    case 'ParameterExpansion':
-      if (isAllArguments(part)) return addArguments(frame, fields);
+    case 'ParameterExpansion': {
+      // In `${user:+--user "$user"}` the quotes within say what a word is.
+      const word = !quoted || isAllItems(part) ? takenWord(frame, part) : undefined;
+      if (word !== undefined) {
+        if (word.parts === undefined) put(withHome(frame, word.value, word.text));
+        for (const inner of word.parts ?? []) {
+          if (inner.type === 'Literal') put(inner.value);
+          else yield* addPart(frame, inner, fields, quoting);
+        }
+        return;
+      }
+      if (isAllArguments(part)) return putEach(frame.state.args);
       if (isChangedArguments(part))
         return quoted ? put((yield* itemsOf(frame, part)).join(' ')) : addItems(yield* itemsOf(frame, part), fields);
-      if (isAllItems(part)) return addItems(yield* itemsOf(frame, part), fields);
+      if (isAllItems(part)) return putEach(yield* itemsOf(frame, part));
       return put(yield* parameterValue(frame, part));
+    }
     case 'CommandExpansion':
       return put(part.script === undefined ? '' : yield* frame.substitute(part.script, frame));
     case 'ArithmeticExpansion':
       return put(String(part.expression === undefined ? 0 : yield* arithmetic(frame, part.expression)));
   }
 }
+
+/** The word of `${a:+word}` or `${a:-word}`, if it is what the expansion comes to. */
+function takenWord<W>({ state }: Frame<W>, { parameter, prefix, index, operation }: ParameterExpansionPart): Word | undefined {
+  if (operation?.type !== 'Default' || prefix !== undefined || !/^\w+$/.test(parameter) || (index?.text ?? '@') !== '@') return undefined;
+  const items = index === undefined ? [] : [...(arrayNamed(state, parameter)?.items.values() ?? [])];
+  const value = items.length === 0 ? valueOf(state, parameter) : items.join(' ');
+  const isMissing = value === undefined || (value === '' && operation.operator.startsWith(':'));
+  return operation.operator.endsWith(isMissing ? '-' : '+') ? operation.operand : undefined;
+}
+
+/** Of a variable or an argument. */
+const valueOf = <W>(state: ShellState<W>, name: string): string | undefined =>
+  name === '0' ? state.name : /^\d+$/.test(name) ? state.args[Number(name) - 1] : variable(state, name);
 
 const isAllArguments = (part: WordPart): boolean =>
   (part.type === 'SimpleExpansion' && part.text === '$@') ||
@@ -221,7 +258,6 @@ function* itemsOf<W>(frame: Frame<W>, { parameter, prefix, operation }: Paramete
 /** Of `$name`, `$1`, `$?` and the like. */
 export function specialValue<W>(frame: Frame<W>, name: string): string {
   const { state } = frame;
-  if (/^\d+$/.test(name)) return name === '0' ? state.name : (state.args[Number(name) - 1] ?? '');
   switch (name) {
     case '?':
       return String(state.status);
@@ -240,7 +276,7 @@ export function specialValue<W>(frame: Frame<W>, name: string): string {
     case 'RANDOM':
       return String(randomNumber(state));
     default: {
-      const value = variable(state, name);
+      const value = valueOf(state, name);
       if (value === undefined && state.options.has('u')) throw new EndingProblem(`${name}: unbound variable`, endingCode(state));
       return value ?? '';
     }
@@ -252,9 +288,9 @@ function* parameterValue<W>(frame: Frame<W>, part: ParameterExpansionPart): Task
   if (part.index !== undefined) return yield* itemValue(frame, part, part.index);
   const name = part.prefix === '!' ? specialValue(frame, part.parameter) : part.parameter;
   const { operation } = part;
-  const unset = operation?.type === 'Default' && /^\w+$/.test(name) && !/^\d/.test(name) && variable(frame.state, name) === undefined;
+  const unset = operation?.type === 'Default' && /^\w+$/.test(name) && valueOf(frame.state, name) === undefined;
   const value = unset ? '' : specialValue(frame, name);
-  if (part.prefix === '#') return String(Array.from(value).length);
+  if (part.prefix === '#') return String(name === '@' || name === '*' ? frame.state.args.length : Array.from(value).length);
   if (operation === undefined) return value;
   if (operation.type === 'Transform' && part.text.endsWith('@Q}')) return `'${value.replaceAll("'", "'\\''")}'`;
   const result = yield* applyOperation(frame, name, unset ? undefined : value, operation, (word) => expandPattern(frame, word));
@@ -331,13 +367,13 @@ export function* expandParts<W>(frame: Frame<W>, parts: readonly WordPart[]): Ta
   fields.add('');
   for (const part of parts) yield* addPart(frame, part, fields, 'quoted');
   fields.close();
-  return textOf(fields.done.flat());
+  return textOf(fields.joined());
 }
 
 /** File names that match; the word itself if none does. */
 function* matchNames<W>(frame: Frame<W>, field: readonly PatternPiece[]): Task<readonly string[], W> {
   const text = textOf(field);
-  if (field.every((p) => p.literal)) return [text];
+  if (field.every((p) => p.literal) || frame.state.options.has('f')) return [text];
   const expression = compile(`^${patternSource(field, { names: true })}$`);
   if (expression === undefined) return [text];
   const above = /^(?:\.{1,2}\/+)+/.exec(text)?.[0] ?? '';
@@ -351,7 +387,8 @@ function* matchNames<W>(frame: Frame<W>, field: readonly PatternPiece[]): Task<r
     for (const base of found) {
       const answer = yield* frame.state.shared.host.file({ type: 'list', path: resolvePath(base === '' ? '.' : base, frame.state.cwd) });
       if (answer.type !== 'names' || !answer.folder) continue;
-      for (const { name } of answer.entries) next.push(base === '' || base.endsWith('/') ? base + name : `${base}/${name}`);
+      for (const { name, folder } of answer.entries)
+        next.push(base + name + (folder && (level < depth - 1 || text.endsWith('/')) ? '/' : ''));
     }
     found = next;
   }

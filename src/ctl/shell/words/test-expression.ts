@@ -10,6 +10,8 @@ import { safeExpression } from '#ctl/shell/tools/expression.ts';
 import { ShellArray } from '#ctl/shell/words/arrays.ts';
 import { arrayNamed, putArray, variable, type ShellState } from '#ctl/shell/state.ts';
 import type { Task } from '#ctl/shell/task.ts';
+import { numberIn } from '#ctl/shell/words/numbers.ts';
+import { patternText } from '#kernel/text/pattern-text.ts';
 
 /** `[[ … ]]`. @throws CommandProblem */
 export function* testExpression<W>(frame: Frame<W>, node: TestExpression): Task<boolean, W> {
@@ -22,8 +24,11 @@ export function* testExpression<W>(frame: Frame<W>, node: TestExpression): Task<
         return matchesPattern(left, yield* expandPattern(frame, node.right)) === (node.operator !== '!=');
       const right = yield* expandOne(frame, node.right);
       if (OF_FILES.has(node.operator)) return yield* compareFiles(frame, left, node.operator, right);
+      // Unlike `[`, it works both sides out: nothing is 0, a name its value.
+      const worked = (text: string): string => (/^\s*-?\d+\s*$/.test(text) ? text : String(numberIn(frame, text)));
+      if (node.operator.startsWith('-')) return compare(worked(left), node.operator, worked(right));
       if (node.operator !== '=~') return compare(left, node.operator, right);
-      const found = safeExpression(right).exec(left);
+      const found = safeExpression(/^(?:"[^"]*"|'[^']*')$/.test(node.right.text) ? patternText(right) : right).exec(left);
       const groups = new ShellArray(false);
       groups.append(Array.from(found ?? [], (group: string | undefined) => group ?? ''));
       putArray(frame.state, 'BASH_REMATCH', groups);
@@ -43,6 +48,12 @@ export function* testExpression<W>(frame: Frame<W>, node: TestExpression): Task<
 
 /** `test` and `[` over their words. @throws CommandProblem */
 export function* testWords<W>(frame: Frame<W>, words: readonly string[]): Task<boolean, W> {
+  const open = words.length > 3 ? words.lastIndexOf('(') : -1;
+  const close = open < 0 ? -1 : words.indexOf(')', open);
+  if (close > 0) {
+    const holds = yield* testWords(frame, words.slice(open + 1, close));
+    return yield* testWords(frame, words.toSpliced(open, close - open + 1, holds ? 'true' : ''));
+  }
   const either = words.indexOf('-o');
   if (either > 0 && words.length > 3)
     return (yield* testWords(frame, words.slice(0, either))) || (yield* testWords(frame, words.slice(either + 1)));
@@ -88,6 +99,13 @@ function* unary<W>(frame: Frame<W>, operator: string, value: string): Task<boole
       return isSet(frame.state, value);
     case '-t':
       return frame.streams.typed;
+    case '-L':
+    case '-h':
+    case '-S':
+    case '-p':
+    case '-b':
+      return false;
+    case '-a':
     case '-e':
     case '-f':
     case '-d':
@@ -96,7 +114,15 @@ function* unary<W>(frame: Frame<W>, operator: string, value: string): Task<boole
     case '-w':
     case '-x': {
       const answer = yield* frame.state.shared.host.file({ type: 'list', path: resolvePath(value, frame.state.cwd) });
-      if (answer.type !== 'names') return false;
+      if (value === '') return false;
+      // Programs are in every folder of programs.
+      const [, program] = /\/s?bin\/([\w-]+)$/.exec(value) ?? [];
+      if (answer.type !== 'names')
+        return (
+          operator !== '-d' &&
+          program !== undefined &&
+          (yield* frame.command(['hash', program], { ...frame, streams: { ...frame.streams, stderr: { type: 'nothing' } } })) === 0
+        );
       if (operator === '-d') return answer.folder;
       if (operator === '-f') return !answer.folder;
       return operator === '-s' ? answer.folder || (answer.entries[0]?.bytes ?? 0) > 0 : true;

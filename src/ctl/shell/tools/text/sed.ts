@@ -24,7 +24,9 @@ export function* sed<W>(frame: Frame<W>, args: readonly string[], _name: string)
     },
   );
   if (unknown !== undefined) throw new CommandProblem(`sed: option -${unknown} is not supported here`);
-  const script = args.flatMap((a, i) => (/^-[nErsu]*e$/.test(a) || a === '--expression' ? [args[i + 1] ?? ''] : []));
+  const script = args.flatMap((a, i) =>
+    /^-[nErsu]*e$/.test(a) || a === '--expression' ? [args[i + 1] ?? ''] : (/^--expression=(.*)/s.exec(a)?.[1] ?? []),
+  );
   const [first, ...others] = rest;
   const text = script.length > 0 ? script.join('\n') : first;
   if (text === undefined) throw new CommandProblem('sed: usage: sed [OPTION]... SCRIPT [FILE]...');

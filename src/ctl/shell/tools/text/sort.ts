@@ -25,15 +25,24 @@ const LONG = {
 type Order = (a: string, b: string) => number;
 
 export const sort: ShellCommand = function* (frame, args) {
-  const { flags, all, rest } = readOptions(args, 'nrufk:t:VhbgMso:', LONG);
+  const { flags, all, rest } = readOptions(args, 'nrufk:t:VhbgMszcCo:', LONG);
   const orders = (flags.has('k') ? all('k') : [undefined]).map((key) => orderOf(key, flags));
   const byKeys: Order = (a, b) => orders.reduce((found, order) => found || order(a, b), 0);
   // Lines with equal keys go by their whole text.
   const sign = flags.has('u') || flags.has('s') ? 0 : flags.has('r') ? -1 : 1;
   const { inputs, missing } = yield* openInputs(frame, 'sort', rest);
-  const sorted = (yield* readLines(inputs)).toSorted((a, b) => byKeys(a, b) || sign * byText(a, b));
+  const end = flags.has('z') ? '\0' : '\n';
+  const read = yield* readLines(inputs);
+  const lines = flags.has('z')
+    ? read
+        .join('\n')
+        .split(end)
+        .filter((item) => item !== '')
+    : read;
+  const sorted = lines.toSorted((a, b) => byKeys(a, b) || sign * byText(a, b));
   const kept = flags.has('u') ? sorted.filter((line, i) => i === 0 || byKeys(line, sorted[i - 1] ?? '') !== 0) : sorted;
-  const text = kept.map((line) => `${line}\n`).join('');
+  if (flags.has('c') || flags.has('C')) return lines.every((line, i) => line === kept[i]) ? 0 : 1;
+  const text = kept.map((line) => line + end).join('');
   const file = flags.get('o');
   if (file === undefined) yield* print(frame, text);
   else if (missing === 0) yield* writeWhole(frame, 'sort', file, bytesOfText(text));

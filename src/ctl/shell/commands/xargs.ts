@@ -1,0 +1,50 @@
+/** `xargs`: the words of the input as arguments of a command. Commands run one after the other, whatever `-P` says. */
+
+import { CommandProblem } from '#ctl/shell/command-problem.ts';
+import { readLeadingOptions } from '#ctl/shell/commands/command.ts';
+import type { Frame } from '#ctl/shell/frame.ts';
+import { Pipe } from '#ctl/shell/pipe.ts';
+import { readAll } from '#ctl/shell/streams.ts';
+import type { Task } from '#ctl/shell/task.ts';
+import { unescape } from '#ctl/shell/tools/format.ts';
+import { openInputs } from '#ctl/shell/tools/inputs.ts';
+import { EMPTY_BYTES, textOfBytes } from '#kernel/bytes.ts';
+
+const LONG = { null: '0', 'no-run-if-empty': 'r', 'max-args': 'n', 'max-procs': 'P', delimiter: 'd', 'arg-file': 'a', verbose: 't' };
+const ARGUMENTS_MAX = 4096;
+
+const unquoted = (word: string): string => word.replace(/"([^"]*)"|'([^']*)'|\\(.)/g, '$1$2$3');
+
+export function* xargs<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
+  const { flags, all, rest, unknown } = readLeadingOptions(args, '0rti{}I:n:L:d:P:a:', LONG); // `-i{}` is `-i`
+  if (unknown !== undefined) throw new CommandProblem(`xargs: option -${unknown} is not supported here`);
+  const command = rest.length === 0 ? ['echo'] : rest;
+  const per = Math.max(1, Number(flags.get('n') ?? ARGUMENTS_MAX) || 1);
+  const lines = Number(flags.get('L') ?? 0);
+  const replace = flags.has('i') ? '{}' : flags.get('I');
+  const delimiter = flags.has('d') ? textOfBytes(unescape(flags.get('d') ?? '')) : undefined;
+  const [input] = (yield* openInputs(frame, 'xargs', all('a'))).inputs;
+  if (input === undefined) return 1;
+  const text = textOfBytes(yield* readAll(input.pipe));
+  const quiet = { ...frame, streams: { ...frame.streams, stdin: Pipe.of(EMPTY_BYTES), typed: false } };
+  const wordsOf = (some: string): readonly string[] => (some.match(/(?:"[^"\n]*"|'[^'\n]*'|\\.|\S)+/g) ?? []).map(unquoted);
+  const separator = flags.has('0') ? '\0' : delimiter;
+  const whole = text.split('\n').filter((line) => line.trim() !== '');
+  const items =
+    separator !== undefined
+      ? text.split(separator).filter((item) => item !== '')
+      : replace !== undefined
+        ? whole.map((line) => unquoted(line.trimStart()))
+        : wordsOf(text);
+  let code = 0;
+  const run = function* (argv: readonly string[]): Task<void, W> {
+    const ended = yield* frame.command(argv, quiet);
+    if (ended !== 0) code = ended > 125 ? 124 : 123;
+  };
+  if (replace !== undefined) for (const item of items) yield* run(command.map((word) => word.replaceAll(replace, () => item)));
+  else if (lines > 0)
+    for (let from = 0; from < whole.length; from += lines) yield* run([...command, ...wordsOf(whole.slice(from, from + lines).join(' '))]);
+  else if (items.length > 0 || !flags.has('r'))
+    for (let from = 0; from < Math.max(1, items.length); from += per) yield* run([...command, ...items.slice(from, from + per)]);
+  return code;
+}

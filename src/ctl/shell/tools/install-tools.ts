@@ -1,0 +1,24 @@
+/** `install` and `ln`. Both copy: files have no owners, permissions or links here. */
+
+import { resolvePath } from '#ctl/file-request.ts';
+import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
+import { THERE } from '#ctl/shell/commands/explained.ts';
+import { complain } from '#ctl/shell/frame.ts';
+
+const place: ShellCommand = function* (frame, args, tool) {
+  const { flags, rest } = readOptions(args, 'dDsfnvm:o:g:', { directory: 'd', mode: 'm', owner: 'o', group: 'g', symbolic: 's' });
+  if (flags.has('d')) return yield* frame.command(['mkdir', '-p', ...rest], frame);
+  const { cwd, shared } = frame.state;
+  const folder = resolvePath(`${rest.at(-1) ?? '.'}/..`, cwd);
+  const from = resolvePath(rest[0] ?? '.', tool === 'ln' && flags.has('s') ? folder : cwd);
+  const found = yield* shared.host.file({ type: 'list', path: from });
+  if (found.type !== 'names' || found.folder) {
+    yield* complain(frame, `${tool}: nothing to link or install: ${THERE}, by name and by any path\n`);
+    return 0;
+  }
+  if (flags.has('D')) yield* frame.command(['mkdir', '-p', folder], frame);
+  if (tool === 'ln') yield* complain(frame, 'ln: there are no links here: the file is copied\n');
+  return yield* frame.command(['cp', from, ...rest.slice(1)], frame);
+};
+
+export const INSTALL_TOOLS: Readonly<Record<string, ShellCommand>> = { install: place, ln: place };
