@@ -78,6 +78,8 @@ it('a leader warns of a newer member, again and again', () => {
   expect(logAfter(lab, 'play restart l1 --etcd 3.6; sleep 9')).toMatch(
     /(?:leader found higher-versioned member.*"remote-member-version":"3.6.14"[^]*){2}/,
   );
+  const promoted = logAfter(lab, 'etcdctl member promote $(etcdctl member list | grep l1 | cut -d, -f1)');
+  expect(promoted).toMatch(/"promote member","cluster-id":"\w+","local-member-id":"\w+"\}/);
 });
 
 it('both ends log the version of a snapshot', () => {
