@@ -17,6 +17,7 @@ import { writeTo, type Sink, type Streams } from '#ctl/shell/streams.ts';
 import { Scheduler, type Task, type TaskGroup, type TaskHandle } from '#ctl/shell/task.ts';
 import { bytesOfText, EMPTY_BYTES, utf8, type Bytes } from '#kernel/bytes.ts';
 import { asPlain } from '#kernel/plain.ts';
+import { FileDates } from '#ctl/shell/file-dates.ts';
 
 /** Events that one shell may get in its life. */
 const EVENTS_MAX = 20_000;
@@ -61,6 +62,7 @@ class ShellRun {
     this.#programs = programs;
     this.#now = start.now;
     this.#group = this.#scheduler.newGroup('program');
+    const dates = new FileDates();
     const host: ShellHost<ProgramWait> = {
       now: () => this.#now,
       epochMillis: () => start.epochMillis,
@@ -68,7 +70,7 @@ class ShellRun {
       columns: start.columns,
       programs: Object.keys(programs),
       run: (command, group) => this.#runChild(command, group),
-      file: (request) => this.#file(request),
+      file: (request) => dates.over(request, this.#file(request)),
       sleep: (micros) => this.#sleep(micros),
       play: undefined,
       serve: undefined,
@@ -79,6 +81,7 @@ class ShellRun {
       jobs: new Jobs(),
       history: [],
       locks: new Map(),
+      dates,
       fed: new Map(),
       interactive: false,
       budget: { at: 0, used: 0 },

@@ -4,6 +4,7 @@ import type { Function as FunctionNode } from 'unbash';
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
 import { HOME } from '#ctl/file-request.ts';
 import { ShellArray, VALUE_LENGTH_MAX } from '#ctl/shell/words/arrays.ts';
+import type { FileDates } from '#ctl/shell/file-dates.ts';
 import type { ShellHost } from '#ctl/shell/host.ts';
 import type { Pipe } from '#ctl/shell/pipe.ts';
 import type { OpenFile, Streams } from '#ctl/shell/streams.ts';
@@ -38,6 +39,7 @@ export interface Shared<W> {
   readonly host: ShellHost<W>;
   readonly scheduler: Scheduler<W>;
   readonly jobs: Jobs;
+  readonly dates: FileDates;
   /** Files that `flock` holds, by their paths. */
   readonly locks: Map<string, OpenFile>;
   /** What is written to a `>(…)`, and who reads it. */
@@ -49,6 +51,9 @@ export interface Shared<W> {
   /** Simple commands run since time moved last. */
   budget: { at: number; used: number };
 }
+
+/** `$$`, of every shell. */
+export const SHELL_PID = '1000';
 
 /** Calls of functions, `eval`, `source` and substitutions within each other. */
 export const DEPTH_MAX = 60;
@@ -72,6 +77,8 @@ export interface ShellState<W> {
   name: string;
   args: readonly string[];
   status: number;
+  /** `$_`. */
+  lastWord: string;
   /** `$!`. */
   lastJob: string;
   group: TaskGroup;
@@ -120,7 +127,7 @@ const BASE: Readonly<Record<string, string>> = {
   UID: '0',
   EUID: '0',
   PPID: '1',
-  BASHPID: '1000',
+  BASHPID: SHELL_PID,
 };
 
 export function createState<W>(
@@ -147,6 +154,7 @@ export function createState<W>(
     args,
     status: 0,
     lastJob: '',
+    lastWord: '',
     group,
     depth: 0,
     substitutions: 0,
@@ -204,6 +212,8 @@ export function fork<W>(state: ShellState<W>, group: TaskGroup = state.group): S
 function computed<W>(state: ShellState<W>, name: string): readonly (string | number)[] | undefined {
   const { at, shared } = state;
   switch (name) {
+    case '_':
+      return [state.lastWord];
     case 'PWD':
       return [state.cwd];
     case 'BASH_SOURCE':
@@ -317,6 +327,10 @@ export function environment<W>(state: ShellState<W>, more: Readonly<Record<strin
   else env['PWD'] = state.cwd;
   return { ...env, ...more };
 }
+
+/** The same with what a login exports, for tools that let a script look into it. */
+export const loginEnvironment = <W>(state: ShellState<W>): Readonly<Record<string, string>> =>
+  environment(state, Object.fromEntries(['HOME', 'PATH', 'PWD', 'USER'].map((name) => [name, variable(state, name) ?? ''])));
 
 /** How a shell ends that meets a name without a value: `sh -c` has a code of its own for it. */
 export const endingCode = <W>({ options }: ShellState<W>): number => (options.has('c') ? 127 : 1);

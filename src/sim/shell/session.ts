@@ -27,6 +27,7 @@ import { sessionFile } from '#sim/shell/session-files.ts';
 import { readsAtOnce, readsInput } from '#sim/shell/standard-input.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import type { World } from '#sim/world/world.ts';
+import { FileDates } from '#ctl/shell/file-dates.ts';
 
 const NOT_STARTED = 126;
 /** Lines that `history` remembers. */
@@ -104,6 +105,7 @@ export class ShellSession {
       (sink, data) => this.#write(sink, data),
       (argv, group) => this.#runBeside(argv, group),
     );
+    const dates = new FileDates();
     this.#shared = {
       host: {
         now: setting.now,
@@ -112,7 +114,7 @@ export class ShellSession {
         columns,
         programs: setting.programs,
         run: (command, group) => this.#runProcess(command, group),
-        file: (request) => sessionFile(setting.world(), request, this.#disks),
+        file: (request) => dates.over(request, sessionFile(setting.world(), request, this.#disks)),
         sleep: (micros) => this.#sleep(micros),
         play: (words, streams) => this.#play(words, streams),
         members: () => memberProcesses(setting.world().core),
@@ -122,6 +124,7 @@ export class ShellSession {
       jobs: new Jobs(),
       history: this.#history,
       locks: new Map(),
+      dates,
       fed: new Map(),
       interactive,
       budget: { at: 0, used: 0 },
