@@ -20,7 +20,7 @@ import { afterProblem, guarded, subshellWithTrap } from '#ctl/shell/problem.ts';
 import { pipeStage, runPiped } from '#ctl/shell/pipeline.ts';
 import { openRedirects } from '#ctl/shell/redirect.ts';
 import { runSimple } from '#ctl/shell/simple.ts';
-import { DEPTH_MAX, fork, restoreLocals, setVariable } from '#ctl/shell/state.ts';
+import { DEPTH_MAX, fork, restoreLocals, setVariable, variable, type ShellFunction } from '#ctl/shell/state.ts';
 import { readAll, type Streams } from '#ctl/shell/streams.ts';
 import { Interrupted, type Task } from '#ctl/shell/task.ts';
 import { parseShell } from '#ctl/shell/parse.ts';
@@ -47,7 +47,7 @@ export function* runText<W>(text: string, state: Frame<W>['state'], streams: Str
 
 function* runScriptText<W>(text: string, frame: Frame<W>, name: string): Task<number, W> {
   const { play } = frame.state.shared.host;
-  const words = play === undefined ? undefined : playWords(text, (variable) => specialValue(frame, variable));
+  const words = play === undefined ? undefined : playWords(text, (word) => specialValue(frame, word));
   if (play !== undefined && words !== undefined) return yield* playDirectly(words, play, frame);
   const parsed = parseShell(text);
   if (parsed.type !== 'ok') {
@@ -107,7 +107,7 @@ function* substitute<W>(script: ParsedScript, frame: Frame<W>): Task<string, W> 
     parts.push(data);
   };
   const state = fork(frame.state);
-  state.options.delete('e');
+  if (!state.options.has('inherit_errexit')) state.options.delete('e');
   const streams: Streams = { ...frame.streams, stdout: { type: 'direct', write, terminal: false } };
   const inner: Frame<W> = { ...frame, state, streams, source: script.source ?? frame.source };
   const redirects = inputOnly(script);
@@ -152,18 +152,23 @@ function* runStatements<W>(statements: readonly Statement[], given: Frame<W>): T
 /** Those within which what fails has been seen already. */
 const LISTS: ReadonlySet<string> = new Set(['If', 'For', 'ArithmeticFor', 'While', 'Case', 'BraceGroup']);
 
+const innerType = (node: PipelineNode): string => (node.type === 'Redirected' ? node.command.type : node.type);
+
 /** What failed, and was no condition, runs the trap for it and ends a script with `set -e`. */
 function* watched<W>(node: PipelineNode, frame: Frame<W>): Task<number, W> {
   const { state } = frame;
-  if (state.conditions === 0) state.at = { source: frame.source, pos: node.pos, end: node.end };
+  const at = { source: frame.source, pos: node.pos, end: node.end };
+  if (state.conditions === 0) state.at = at;
   const isNegated = node.type === 'Pipeline' && node.prefixes.some(({ type }) => type === 'Negation');
   if (isNegated) return yield* asCondition(frame, () => runPipeline(node, frame));
   const code = yield* runPipeline(node, frame);
   if (code === 0 || state.conditions > 0) return code;
+  state.at = at; // a function has moved it
   const onError = state.locals.length === 0 || state.options.has('E') ? state.traps.get('ERR') : undefined;
   state.status = code;
-  if (onError !== undefined && !LISTS.has(node.type)) yield* asCondition(frame, () => runScriptText(onError, frame, 'trap'));
-  if (state.options.has('e')) throw new ExitShell(code);
+  const isList = LISTS.has(innerType(node));
+  if (onError !== undefined && !isList) yield* asCondition(frame, () => runScriptText(onError, frame, 'trap'));
+  if (state.options.has('e') && !isList) throw new ExitShell(code);
   return code;
 }
 
@@ -233,7 +238,8 @@ function* runPipeline<W>(node: PipelineNode, frame: Frame<W>): Task<number, W> {
       : rest.length === 0
         ? yield* runAlone(first, frame)
         : yield* runPiped(node.commands, node.operators, frame, (command, stage) => guarded(stage, (f) => runCommand(command, f)));
-  if (node.prefixes.some((p) => p.type === 'Time')) yield* complain(frame, timeReport(host.now() - begun));
+  if (node.prefixes.some((p) => p.type === 'Time'))
+    yield* complain(frame, timeReport(host.now() - begun, variable(frame.state, 'TIMEFORMAT')));
   return node.prefixes.filter((p) => p.type === 'Negation').length % 2 === 1 ? (code === 0 ? 1 : 0) : code;
 }
 
@@ -252,10 +258,12 @@ function* runAlone<W>(node: CommandNode, frame: Frame<W>): Task<number, W> {
   return code;
 }
 
-function timeReport(micros: number): string {
-  const seconds = (micros % 60_000_000) / 1_000_000;
-  const real = `${Math.floor(micros / 60_000_000)}m${seconds.toFixed(3)}s`;
-  return `\nreal\t${real}\nuser\t0m0.000s\nsys\t0m0.000s\n`;
+function timeReport(micros: number, form = '\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS'): string {
+  return `${form}\n`.replace(/%(\d?)(l?)([RUS])/g, (_, digits: string, long: string, kind: string) => {
+    const seconds = kind === 'R' ? micros / 1e6 : 0;
+    const places = Number(digits || 3);
+    return long === '' ? seconds.toFixed(places) : `${Math.floor(seconds / 60)}m${(seconds % 60).toFixed(places)}s`;
+  });
 }
 
 function* runCommand<W>(node: CommandNode, frame: Frame<W>): Task<number, W> {
@@ -264,7 +272,8 @@ function* runCommand<W>(node: CommandNode, frame: Frame<W>): Task<number, W> {
     return yield* runUnguarded(node, frame);
   } catch (error) {
     const code = yield* afterProblem(error, frame);
-    if (error instanceof EndingProblem) throw new ExitShell(code);
+    const endsList = LISTS.has(innerType(node)) && frame.state.options.has('e') && frame.state.conditions === 0;
+    if (error instanceof EndingProblem || endsList) throw new ExitShell(code);
     return code;
   }
 }
@@ -292,6 +301,15 @@ function* runUnguarded<W>(node: CommandNode, frame: Frame<W>): Task<number, W> {
   }
 }
 
+function* runBody<W>({ node: { body }, source }: ShellFunction, frame: Frame<W>): Task<number, W> {
+  try {
+    return yield* body.type === 'CompoundList' ? runList(body, { ...frame, source }) : runCommand(body, { ...frame, source });
+  } catch (error) {
+    if (error instanceof ReturnFunction) return error.code;
+    throw error;
+  }
+}
+
 function* callFunction<W>(name: string, args: readonly string[], frame: Frame<W>): Task<number, W> {
   const found = frame.state.functions.get(name);
   if (found === undefined) return 127;
@@ -300,15 +318,16 @@ function* callFunction<W>(name: string, args: readonly string[], frame: Frame<W>
   state.args = args;
   state.calls = [name, ...state.calls];
   state.locals.push(new Map());
+  // A function does not inherit this trap: it runs for the one that sets it.
+  const outerTrap = state.traps.get('RETURN');
+  state.traps.delete('RETURN');
   try {
-    return yield* deeper(frame, () => {
-      const inner = { ...frame, source: found.source };
-      return found.node.body.type === 'CompoundList' ? runList(found.node.body, inner) : runCommand(found.node.body, inner);
-    });
-  } catch (error) {
-    if (error instanceof ReturnFunction) return error.code;
-    throw error;
+    const code = yield* deeper(frame, () => runBody(found, frame));
+    const onReturn = state.traps.get('RETURN');
+    if (onReturn !== undefined) yield* deeper(frame, () => runScriptText(onReturn, frame, 'trap'));
+    return code;
   } finally {
+    if (outerTrap !== undefined) state.traps.set('RETURN', outerTrap);
     state.args = before;
     state.calls = state.calls.slice(1);
     restoreLocals(state);

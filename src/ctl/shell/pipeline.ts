@@ -32,7 +32,7 @@ export function* runPiped<W>(
       stderr: operators[i] === '|&' ? out : frame.streams.stderr,
       more: frame.streams.more ?? new Map(),
     };
-    const stage: Frame<W> = { ...frame, state: fork(frame.state), streams };
+    const stage: Frame<W> = { ...frame, state: last && frame.state.options.has('lastpipe') ? frame.state : fork(frame.state), streams };
     const mine = i === 0 ? undefined : stdin;
     tasks.push(shared.scheduler.spawn(pipeStage(run(command, stage), mine, last ? undefined : pipe), group));
     stdin = pipe;

@@ -49,7 +49,7 @@ export function* runSimple<W>(command: Command | Ready, frame: Frame<W>, callFun
   for (const part of command.prefix) {
     if (part.type !== 'Assignment') continue;
     if (argv.length === 0) yield* assign(part, frame);
-    else env[part.name] = yield* assignedText(part, frame);
+    else env[part.name] = yield* withVariables(frame, env, () => assignedText(part, frame));
     if (frame.state.substitutions > substitutions) ({ status } = frame.state);
   }
   const opened = yield* openRedirects(command.redirects, frame, argv[0]);
@@ -68,6 +68,7 @@ export function* runSimple<W>(command: Command | Ready, frame: Frame<W>, callFun
     if (alias !== undefined) return yield* withVariables(inner, env, () => runAlias(first, alias, others, inner));
     return yield* dispatch(argv, env, inner, callFunction);
   } finally {
+    frame.state.lastWord = argv.at(-1) ?? '';
     if (!isLasting) yield* opened.close();
   }
 }
@@ -177,7 +178,7 @@ function* runFile<W>(word: string, args: readonly string[], frame: Frame<W>, env
   return yield* withTraps(own, () => frame.script(textOfBytes(answer.data), own, word));
 }
 
-function* withVariables<W>(frame: Frame<W>, env: Readonly<Record<string, string>>, run: () => Task<number, W>): Task<number, W> {
+function* withVariables<T, W>(frame: Frame<W>, env: Readonly<Record<string, string>>, run: () => Task<T, W>): Task<T, W> {
   const before = Object.keys(env).map((name) => [name, frame.state.variables.get(name)] as const);
   for (const [name, value] of Object.entries(env)) setVariable(frame.state, name, value, true);
   try {

@@ -10,7 +10,7 @@ import { Pipe } from '#ctl/shell/pipe.ts';
 import { print, type Frame } from '#ctl/shell/frame.ts';
 import { numberIn, unsetItem } from '#ctl/shell/words/numbers.ts';
 import { BreakLoop, ExitShell, ReturnFunction } from '#ctl/shell/leave.ts';
-import { putArray, setVariable, variable, environment, namesWith } from '#ctl/shell/state.ts';
+import { putArray, setVariable, variable, loginEnvironment, environment, namesWith } from '#ctl/shell/state.ts';
 import { exportNames, NAME } from '#ctl/shell/commands/declare.ts';
 import { getopts, mapfile } from '#ctl/shell/commands/script-builtins.ts';
 import { setOptions } from '#ctl/shell/commands/set-options.ts';
@@ -54,7 +54,7 @@ const folderStack: ShellCommand = function* (frame, args, name) {
 };
 
 const printenv: ShellCommand = function* (frame, args) {
-  const env = new Map(Object.entries(environment(frame.state, {})));
+  const env = new Map(Object.entries(args.length === 0 ? environment(frame.state, {}) : loginEnvironment(frame.state)));
   const lines = args.length === 0 ? Array.from(env, (pair) => pair.join('=')) : args.flatMap((name) => env.get(name) ?? []);
   yield* print(frame, lines.map((line) => `${line}\n`).join(''));
   return lines.length < args.length ? 1 : 0;
@@ -83,9 +83,8 @@ const unset: ShellCommand = function* (frame, args) {
       continue;
     }
     if (state.variables.get(name)?.fixed === true) throw new CommandProblem(`unset: ${name}: cannot unset: readonly variable`);
-    state.variables.delete(name);
-    state.arrays.delete(name);
-    if (args[0] === '-f' || !NAME.test(name)) state.functions.delete(name);
+    const wasVariable = args[0] !== '-f' && (state.variables.delete(name) || state.arrays.delete(name));
+    if (!wasVariable && args[0] !== '-v') state.functions.delete(name);
   }
   return 0;
 };
@@ -109,7 +108,13 @@ const read: ShellCommand = function* (frame, args) {
   if (!(input instanceof Pipe)) throw new CommandProblem(`read: ${number}: invalid file descriptor: Bad file descriptor`);
   if (flags.has('t') && !(yield* comesWithin(frame, input, spanMicros(flags.get('t') ?? '') ?? 0))) return TIMED_OUT;
   const delimiter = flags.get('d');
-  const line = yield* readLine(input, delimiter === undefined ? undefined : (utf8(delimiter)[0] ?? 0));
+  if (flags.has('N')) throw new CommandProblem('read: -N is not supported here: use -n, or head -c');
+  let line = yield* readLine(input, delimiter === undefined ? undefined : (utf8(delimiter)[0] ?? 0));
+  const goesOn = (part: string): boolean => !flags.has('r') && delimiter === undefined && part.replaceAll('\\\\', '').endsWith('\\');
+  while (line?.complete === true && goesOn(line.text)) {
+    const next = yield* readLine(input);
+    line = { text: line.text.slice(0, -1) + (next?.text ?? ''), complete: next?.complete === true };
+  }
   const whole = line?.text ?? '';
   const taken = flags.has('n')
     ? Array.from(whole)
@@ -306,6 +311,10 @@ export const BUILTINS: Readonly<Record<string, ShellCommand>> = {
     return yield* frame.script(args.join(' '), frame, 'eval');
   },
   shopt: function* (frame, args) {
+    if (args[0] === '-q') return frame.state.options.has(args[1] ?? '') ? 0 : 1;
+    const lacking = args.find((arg) => /^(?:globstar|failglob|nocase)/.test(arg));
+    if (args[0] === '-s' && lacking !== undefined)
+      throw new CommandProblem(`shopt: ${lacking} is not supported here: use find for files, \${name,,} for small letters`);
     for (const name of args.filter((arg) => !arg.startsWith('-')))
       if (args[0] === '-s') frame.state.options.add(name);
       else if (args[0] === '-u') frame.state.options.delete(name);

@@ -2,6 +2,7 @@
 
 import type { Frame } from '#ctl/shell/frame.ts';
 import type { Task } from '#ctl/shell/task.ts';
+import { CommandProblem } from '#ctl/shell/command-problem.ts';
 
 /** Gives the exit code. @param name the word that it was called by */
 export type ShellCommand = <W>(frame: Frame<W>, args: readonly string[], name: string) => Task<number, W>;
@@ -25,6 +26,18 @@ export const readOptions = (args: readonly string[], letters: string, long: Long
 /** The same for a command that runs another: from the first other word on, all is that one's. */
 export const readLeadingOptions = (args: readonly string[], letters: string, long: LongNames = {}): Options =>
   scan(args, letters, long, true);
+
+/** For a tool whose result would be wrong if it passed over an option. @throws CommandProblem */
+export function knownOptions(tool: string, args: readonly string[], letters: string, long: LongNames = {}): Options {
+  const options = readOptions(args, letters, long);
+  const { unknown } = options;
+  if (unknown === undefined) return options;
+  const known = letters.replace(/(\w):?/g, ' -$1');
+  throw new CommandProblem(
+    `${tool}: option ${unknown.length > 1 ? '--' : '-'}${unknown} is not supported here (there are:${known || ' none'})`,
+    2,
+  );
+}
 
 type LongNames = Readonly<Record<string, string>>;
 

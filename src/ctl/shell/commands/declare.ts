@@ -32,7 +32,8 @@ export const exportNames: ShellCommand = function* (frame, args, name) {
     }
     return 0;
   }
-  const { flags } = readOptions(args, 'fginprx');
+  const { flags } = readOptions(args, 'fginprxlu');
+  if (flags.has('l') || flags.has('u')) throw new CommandProblem(`${name}: -l and -u are not supported here: use \${name,,} or \${name^^}`);
   if ((flags.has('p') || flags.has('f')) && words.length > 0 && DECLARING_LOCALLY.has(name)) {
     const texts = words.flatMap((word) => declarationOf(state, word, flags.has('f')) ?? []);
     yield* print(frame, texts.map((text) => `${text}\n`).join(''));

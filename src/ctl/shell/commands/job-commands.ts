@@ -6,6 +6,7 @@ import { membersOf } from '#ctl/shell/commands/process-commands.ts';
 import { complain, print } from '#ctl/shell/frame.ts';
 import { jobLine, type Job } from '#ctl/shell/jobs.ts';
 import { Interrupted } from '#ctl/shell/task.ts';
+import { SHELL_PID } from '#ctl/shell/state.ts';
 
 const jobs: ShellCommand = function* (frame, args) {
   const { jobs: all } = frame.state.shared;
@@ -114,6 +115,8 @@ const kill: ShellCommand = function* (frame, args) {
     if (member !== undefined && shared.host.play !== undefined) {
       const words = playWords(given, member.name).map((text) => ({ type: 'word', text, column: 0, quoted: false }) as const);
       if (isSent) code = (yield* shared.host.play(words, frame.streams)) || code;
+    } else if (name === SHELL_PID) {
+      if (isSent) throw new CommandProblem('kill: a signal to $$ is not supported here: use exit, or timeout');
     } else if (job === undefined || job.task.done) {
       yield* complain(frame, `sh: kill: (${name}) - No such process\n`);
       code = 1;

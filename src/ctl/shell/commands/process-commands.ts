@@ -4,6 +4,7 @@ import { CommandProblem } from '#ctl/shell/command-problem.ts';
 import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { complain, print, type Frame } from '#ctl/shell/frame.ts';
 import type { MemberProcess } from '#ctl/shell/host.ts';
+import { SHELL_PID } from '#ctl/shell/state.ts';
 
 export const membersOf = <W>(frame: Frame<W>): readonly MemberProcess[] => frame.state.shared.host.members?.() ?? [];
 
@@ -29,7 +30,9 @@ const ps: ShellCommand = function* (frame, args) {
       ? 'etcd'
       : job?.task.done === false
         ? job.text.split(' ')[0]
-        : undefined;
+        : wanted === SHELL_PID
+          ? 'bash'
+          : undefined;
     yield* print(frame, `${FORMS.short[0]}\n${name === undefined ? '' : `${wanted.padStart(7)} ?        00:00:00 ${name}\n`}`);
     return name === undefined ? 1 : 0;
   }

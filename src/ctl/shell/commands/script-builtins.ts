@@ -2,7 +2,7 @@
 
 import { ShellArray } from '#ctl/shell/words/arrays.ts';
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
-import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
+import { knownOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { complain } from '#ctl/shell/frame.ts';
 import { putArray, setVariable, variable } from '#ctl/shell/state.ts';
 import { readAll } from '#ctl/shell/streams.ts';
@@ -52,7 +52,7 @@ export const getopts: ShellCommand = function* (frame, args) {
 
 /** `mapfile` and `readarray`: the lines of the input as an array. */
 export const mapfile: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'td:n:s:O:u:');
+  const { flags, rest } = knownOptions('mapfile', args, 'td:n:s:');
   const end = (flags.get('d') ?? '\n')[0] ?? '\0';
   const lines = textOfBytes(yield* readAll(frame.streams.stdin)).split(end);
   if (lines.at(-1) === '') lines.pop();

@@ -39,6 +39,7 @@ export const trap: ShellCommand = function* (frame, args) {
   if (names.length === 0) traps.delete(nameOf(text));
   for (const name of names.map(nameOf)) {
     if (text === '-') traps.delete(name);
+    else if (name === 'DEBUG') throw new CommandProblem('trap: DEBUG is not supported here: `set -x` shows each command');
     else traps.set(name, text);
   }
   return 0;

@@ -2,7 +2,7 @@
 
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
 import { readLeadingOptions } from '#ctl/shell/commands/command.ts';
-import type { Frame } from '#ctl/shell/frame.ts';
+import { complain, type Frame } from '#ctl/shell/frame.ts';
 import { Pipe } from '#ctl/shell/pipe.ts';
 import { readAll } from '#ctl/shell/streams.ts';
 import type { Task } from '#ctl/shell/task.ts';
@@ -12,6 +12,8 @@ import { EMPTY_BYTES, textOfBytes } from '#kernel/bytes.ts';
 
 const LONG = { null: '0', 'no-run-if-empty': 'r', 'max-args': 'n', 'max-procs': 'P', delimiter: 'd', 'arg-file': 'a', verbose: 't' };
 const ARGUMENTS_MAX = 4096;
+/** With a greater exit code it gives up: a command ended with 255, or is not there. */
+const SOME_FAILED = 123;
 
 const unquoted = (word: string): string => word.replace(/"([^"]*)"|'([^']*)'|\\(.)/g, '$1$2$3');
 
@@ -32,14 +34,16 @@ export function* xargs<W>(frame: Frame<W>, args: readonly string[]): Task<number
   const whole = text.split('\n').filter((line) => line.trim() !== '');
   const items =
     separator !== undefined
-      ? text.split(separator).filter((item) => item !== '')
+      ? text.split(separator).filter((item, i, list) => item !== '' || i < list.length - 1)
       : replace !== undefined
         ? whole.map((line) => unquoted(line.trimStart()))
         : wordsOf(text);
   let code = 0;
   const run = function* (argv: readonly string[]): Task<void, W> {
+    if (code > SOME_FAILED) return;
+    if (flags.has('t')) yield* complain(frame, `${argv.join(' ')}\n`);
     const ended = yield* frame.command(argv, quiet);
-    if (ended !== 0) code = ended > 125 ? 124 : 123;
+    if (ended !== 0) code = ended === 255 ? 124 : ended === 127 && !(argv[0] ?? '').endsWith('sh') ? ended : SOME_FAILED;
   };
   if (replace !== undefined) for (const item of items) yield* run(command.map((word) => word.replaceAll(replace, () => item)));
   else if (lines > 0)

@@ -9,7 +9,7 @@ import type { Frame } from '#ctl/shell/frame.ts';
 import { evaluated, keyIn, numberIn } from '#ctl/shell/words/numbers.ts';
 import { applyOperation } from '#ctl/shell/words/parameter.ts';
 import { compile, patternSource, type PatternPiece } from '#ctl/shell/words/pattern.ts';
-import { arrayNamed, endingCode, variable, namesWith, type ShellState } from '#ctl/shell/state.ts';
+import { arrayNamed, endingCode, variable, namesWith, type ShellState, SHELL_PID } from '#ctl/shell/state.ts';
 import type { Task } from '#ctl/shell/task.ts';
 import { unescape } from '#ctl/shell/tools/format.ts';
 import { textOfBytes } from '#kernel/bytes.ts';
@@ -268,7 +268,7 @@ export function specialValue<W>(frame: Frame<W>, name: string): string {
     case '*':
       return state.args.join((variable(state, 'IFS') ?? ' ').slice(0, 1));
     case '$':
-      return '1000';
+      return SHELL_PID;
     case '!':
       return state.lastJob;
     case '-':
@@ -393,7 +393,7 @@ function* matchNames<W>(frame: Frame<W>, field: readonly PatternPiece[]): Task<r
     found = next;
   }
   const isHidden = (name: string): boolean => /(^|\/)\./.test(name.slice(above.length));
-  const names = found.filter((name) => expression.test(name) && (isHidden(text) || !isHidden(name)));
+  const names = found.filter((name) => expression.test(name) && (isHidden(text) || frame.state.options.has('dotglob') || !isHidden(name)));
   if (names.length === 0) return frame.state.options.has('nullglob') ? [] : [text];
   return names.toSorted((a, b) => (a < b ? -1 : a > b ? 1 : 0));
 }

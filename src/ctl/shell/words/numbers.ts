@@ -1,12 +1,12 @@
 /** Numbers in a shell whose words are expanded already: `let`, indexes of arrays, and what `$((…))` comes to. */
 
-import { CommandProblem } from '#ctl/shell/command-problem.ts';
+import { CommandProblem, EndingProblem } from '#ctl/shell/command-problem.ts';
 import { parse, type ArithmeticExpression } from 'unbash';
 import { ArithmeticProblem, evaluate } from '#ctl/shell/words/arithmetic.ts';
 import { randomNumber } from '#ctl/shell/words/chance.ts';
 import type { ShellArray } from '#ctl/shell/words/arrays.ts';
 import type { Frame } from '#ctl/shell/frame.ts';
-import { arrayNamed, ownArray, setVariable, variable } from '#ctl/shell/state.ts';
+import { arrayNamed, ownArray, setVariable, variable, endingCode } from '#ctl/shell/state.ts';
 
 /** A number in words that are expanded already, such as of `let`. */
 export function numberIn<W>(frame: Frame<W>, text: string): number {
@@ -24,7 +24,11 @@ export function evaluated<W>(frame: Frame<W>, expression: ArithmeticExpression, 
   try {
     return evaluate(expression, {
       get: (name, index) => {
-        if (index === undefined) return name === 'RANDOM' ? String(randomNumber(state)) : variable(state, name);
+        if (index === undefined) {
+          const value = name === 'RANDOM' ? String(randomNumber(state)) : variable(state, name);
+          if (value === undefined && state.options.has('u')) throw new EndingProblem(`${name}: unbound variable`, endingCode(state));
+          return value;
+        }
         const array = arrayNamed(state, name);
         return array?.items.get(keyIn(frame, name, index, array));
       },
@@ -48,6 +52,14 @@ export function keyIn<W>(frame: Frame<W>, name: string, index: string, array: Sh
   const key = array === undefined ? (number < 0 ? undefined : String(number)) : array.keyOf(number);
   if (key === undefined) throw new CommandProblem(`${name}[${index}]: bad array subscript`);
   return key;
+}
+
+/** Sets `a` or `a[1]`. */
+export function assignTo<W>(frame: Frame<W>, place: string, value: string): void {
+  const [, name, index = ''] = /^(\w+)\[(.+)\]$/s.exec(place) ?? [];
+  if (name === undefined) return setVariable(frame.state, place, value);
+  const array = ownArray(frame.state, name);
+  array.set(keyIn(frame, name, index, array), value);
 }
 
 /** `unset 'a[1]'`. */

@@ -21,6 +21,9 @@ export function* applyOperation<W>(
   expand: Expand<W>,
 ): Task<string, W> {
   const text = value ?? '';
+  const pattern = operation.type === 'Remove' ? operation.operand : operation.type === 'Replace' ? operation.pattern : undefined;
+  if (frame.state.options.has('extglob') && /[+*?@!]\(.*\)/.test(pattern?.text ?? ''))
+    throw new CommandProblem(`${pattern?.text ?? ''}: extended patterns are not supported here: use sed -E`);
   switch (operation.type) {
     case 'Default':
       return yield* orDefault(frame, name, value, operation, expand);

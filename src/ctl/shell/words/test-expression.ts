@@ -1,9 +1,9 @@
 /** `[[ … ]]`, and the `test` and `[` commands. */
 
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
-import type { TestExpression } from 'unbash';
+import type { TestExpression, Word } from 'unbash';
 import { resolvePath } from '#ctl/file-request.ts';
-import { expandOne, expandPattern } from '#ctl/shell/words/expand.ts';
+import { expandOne, expandPattern, expandParts } from '#ctl/shell/words/expand.ts';
 import type { Frame } from '#ctl/shell/frame.ts';
 import { matchesPattern } from '#ctl/shell/words/pattern.ts';
 import { safeExpression } from '#ctl/shell/tools/expression.ts';
@@ -22,13 +22,13 @@ export function* testExpression<W>(frame: Frame<W>, node: TestExpression): Task<
       const left = yield* expandOne(frame, node.left);
       if (node.operator === '==' || node.operator === '=' || node.operator === '!=')
         return matchesPattern(left, yield* expandPattern(frame, node.right)) === (node.operator !== '!=');
-      const right = yield* expandOne(frame, node.right);
+      const right = yield* node.operator === '=~' ? expressionOf(frame, node.right) : expandOne(frame, node.right);
       if (OF_FILES.has(node.operator)) return yield* compareFiles(frame, left, node.operator, right);
       // Unlike `[`, it works both sides out: nothing is 0, a name its value.
       const worked = (text: string): string => (/^\s*-?\d+\s*$/.test(text) ? text : String(numberIn(frame, text)));
       if (node.operator.startsWith('-')) return compare(worked(left), node.operator, worked(right));
       if (node.operator !== '=~') return compare(left, node.operator, right);
-      const found = safeExpression(/^(?:"[^"]*"|'[^']*')$/.test(node.right.text) ? patternText(right) : right).exec(left);
+      const found = safeExpression(right).exec(left);
       const groups = new ShellArray(false);
       groups.append(Array.from(found ?? [], (group: string | undefined) => group ?? ''));
       putArray(frame.state, 'BASH_REMATCH', groups);
@@ -44,6 +44,18 @@ export function* testExpression<W>(frame: Frame<W>, node: TestExpression): Task<
     case 'TestGroup':
       return yield* testExpression(frame, node.expression);
   }
+}
+
+/** The right side of `=~`: what is quoted, or follows a backslash, means itself. */
+function* expressionOf<W>(frame: Frame<W>, word: Word): Task<string, W> {
+  const unquoted = (text: string): string => text.replace(/\\(\w)|(\\.)/g, '$1$2');
+  if (word.parts === undefined) return unquoted(word.text);
+  let source = '';
+  for (const part of word.parts) {
+    const text = part.type === 'Literal' ? unquoted(part.text) : yield* expandParts(frame, [part]);
+    source += part.type.endsWith('Quoted') ? patternText(text) : text;
+  }
+  return source;
 }
 
 /** `test` and `[` over their words. @throws CommandProblem */
@@ -76,7 +88,7 @@ function* compareFiles<W>(frame: Frame<W>, left: string, operator: string, right
   const ages: number[] = [];
   for (const name of [left, right]) {
     const answer = yield* frame.state.shared.host.file({ type: 'list', path: resolvePath(name, frame.state.cwd) });
-    ages.push(answer.type === 'names' ? (answer.entries[0]?.changedAt ?? 0) : -1);
+    ages.push(answer.type === 'names' ? (answer.entries[0]?.changedAt ?? 0) : -Infinity);
   }
   const [a = 0, b = 0] = ages;
   if (operator === '-ef') return a >= 0 && resolvePath(left, frame.state.cwd) === resolvePath(right, frame.state.cwd);
