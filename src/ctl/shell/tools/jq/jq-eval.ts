@@ -11,6 +11,7 @@ import {
   isList,
   isTrue,
   JqProblem,
+  JqUnknown,
   kindOf,
   numberOf,
   type Results,
@@ -22,6 +23,8 @@ interface Closure {
   readonly parameters: readonly string[];
   readonly body: JqNode;
   readonly scope: Scope;
+  /** A filter that was handed over does not see itself: its name may be the caller's parameter too. */
+  readonly isArgument?: boolean;
 }
 
 /** Names that a filter sees; functions by name and number of arguments. */
@@ -32,7 +35,10 @@ export interface Scope {
   readonly inputs: Json[] | undefined;
 }
 
+/** `startswith("a", "b")` has a result for each. */
+const FOR_EACH_VALUE = /^(?:contains|inside|startswith|endswith|has|test)$/;
 const DEPTH_MAX = 500;
+const TEXTS_MAX = 1_000_000;
 
 export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0): Results {
   if (depth > DEPTH_MAX) throw new JqProblem('nested too deeply');
@@ -52,19 +58,27 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
       yield node.value;
       return;
     case 'text': {
-      let out = '';
-      for (const part of node.parts) out += typeof part === 'string' ? part : formatted(node.format, first(run(part)));
-      yield out;
+      let texts = [''];
+      for (const part of node.parts) {
+        const ends = typeof part === 'string' ? [part] : Array.from(run(part), (value) => formatted(node.format, value));
+        const begun = texts;
+        if (begun.length * ends.length > TEXTS_MAX) throw new JqProblem(`a string has at most ${TEXTS_MAX} results here`);
+        texts = ends.flatMap((end) => begun.map((text) => text + end));
+      }
+      yield* texts;
       return;
     }
     case 'index':
-      for (const from of run(node.from)) for (const at of run(node.at)) yield indexed(from, at, node.quiet);
+      for (const from of run(node.from))
+        for (const at of run(node.at))
+          if (!node.quiet || from === null || kindOf(from) === (typeof at === 'string' ? 'object' : 'array'))
+            yield indexed(from, at, node.quiet);
       return;
     case 'slice':
       for (const from of run(node.from)) {
         const place = (b: JqNode | undefined): number | undefined => (b === undefined ? undefined : Number(first(run(b))));
-        if (typeof from !== 'string' && !isList(from)) throw new JqProblem(`Cannot index ${kindOf(from)} with object`);
-        yield from.slice(place(node.start), place(node.end));
+        if (from !== null && typeof from !== 'string' && !isList(from)) throw new JqProblem(`Cannot index ${kindOf(from)} with object`);
+        yield from?.slice(place(node.start), place(node.end)) ?? null;
       }
       return;
     case 'iterate':
@@ -120,7 +134,7 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
       try {
         yield* run(node.body);
       } catch (error) {
-        if (!(error instanceof JqProblem)) throw error;
+        if (!(error instanceof JqProblem) || error instanceof JqUnknown) throw error;
         if (node.handler !== undefined) yield* run(node.handler, error.message);
       }
       return;
@@ -141,7 +155,13 @@ export function* evaluateJq(node: JqNode, input: Json, scope: Scope, depth = 0):
     case 'call': {
       const own = scope.functions.get(`${node.name}/${node.args.length}`);
       if (own === undefined && (node.name === 'input' || node.name === 'inputs')) yield* takeInputs(node.name, scope);
-      else if (own === undefined) yield* placeFunction(node.name, node.args, input, run) ?? called(node.name, node.args, input, run);
+      else if (own === undefined && FOR_EACH_VALUE.test(node.name) && node.args[0] !== undefined) {
+        const [given] = node.args;
+        for (const value of run(given))
+          yield* called(node.name, node.args, input, function* (inner, other) {
+            yield* inner === given ? [value] : run(inner, other);
+          });
+      } else if (own === undefined) yield* placeFunction(node.name, node.args, input, run) ?? called(node.name, node.args, input, run);
       else yield* evaluateJq(own.body, input, withArguments(own, node, scope, run), depth + 1);
     }
   }
@@ -163,13 +183,14 @@ const withFunction = (scope: Scope, name: string, { parameters, body }: Omit<Clo
  * or, with a `$`, values.
  */
 function withArguments(own: Closure, { name, args }: Extract<JqNode, { readonly type: 'call' }>, caller: Scope, run: Run): Scope {
+  if (own.isArgument === true) return own.scope;
   const variables = new Map(own.scope.variables);
   const functions = new Map([...own.scope.functions, [`${name}/${args.length}`, own]]);
   for (const [i, parameter] of own.parameters.entries()) {
     const body = args[i];
     if (body === undefined) continue;
     if (parameter.startsWith('$')) variables.set(parameter.slice(1), first(run(body)));
-    else functions.set(`${parameter}/0`, { parameters: [], body, scope: caller });
+    else functions.set(`${parameter}/0`, { parameters: [], body, scope: caller, isArgument: true });
   }
   return { ...own.scope, variables, functions };
 }

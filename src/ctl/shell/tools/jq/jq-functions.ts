@@ -13,6 +13,7 @@ import {
   isObject,
   isTrue,
   JqProblem,
+  JqUnknown,
   keysOf,
   kindOf,
   lengthOf,
@@ -170,10 +171,13 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
     case 'map':
       yield listOf(input).flatMap((value) => (a === undefined ? [value] : [...run(a, value)]));
       return;
-    case 'map_values':
-      if (isObject(input) && a !== undefined) yield new Map([...input].map(([key, value]) => [key, first(run(a, value))]));
-      else yield listOf(input).map((value) => (a === undefined ? value : first(run(a, value))));
+    case 'map_values': {
+      const changed = (value: Json): readonly Json[] => (a === undefined ? [value] : [...run(a, value)].slice(0, 1));
+      yield isObject(input)
+        ? new Map([...input].flatMap(([key, old]) => changed(old).map((value) => [key, value] as const)))
+        : listOf(input).flatMap(changed);
       return;
+    }
     case 'recurse':
       yield* recurse(input, 0);
       return;
@@ -204,12 +208,6 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
         : input;
       return;
     }
-    case 'split':
-      yield textOf(input).split(textOf(argument()));
-      return;
-    case 'splits':
-      yield* textOf(input).split(safeExpression(textOf(argument())));
-      return;
     case 'strftime':
       yield dateText(input, textOf(argument()));
       return;
@@ -223,18 +221,6 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
       yield listOf(input)
         .map((v) => (v === null ? '' : typeof v === 'string' ? v : jsonText(v, 0)))
         .join(textOf(argument()));
-      return;
-    case 'test':
-      yield safeExpression(textOf(argument()), b === undefined ? '' : textOf(first(run(b)))).test(textOf(input));
-      return;
-    case 'sub':
-    case 'gsub':
-      yield textOf(input).replace(safeExpression(textOf(argument()), name === 'gsub' ? 'g' : ''), (...found: readonly unknown[]) =>
-        b === undefined ? '' : textOf(first(run(b, namedGroups(found.at(-1))))),
-      );
-      return;
-    case 'capture':
-      for (const { groups } of textOf(input).matchAll(safeExpression(textOf(argument()), 'g'))) return void (yield namedGroups(groups));
       return;
     case 'sort':
     case 'sort_by':
@@ -295,11 +281,6 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
       yield PLAIN['from_entries']?.(entries) ?? null;
       return;
     }
-    case 'scan':
-      yield* Array.from(textOf(input).matchAll(safeExpression(textOf(argument()), 'g')), ([whole, ...groups]) =>
-        groups.length === 0 ? whole : groups,
-      );
-      return;
     case 'index':
     case 'rindex': {
       if (isList(input)) {
@@ -313,7 +294,44 @@ export function* called(name: string, args: readonly JqNode[], input: Json, run:
       yield at < 0 ? null : at;
       return;
     }
+    case 'halt_error':
+      throw new JqUnknown('halt_error is not supported here: use error, or -e');
     default:
-      throw new JqProblem(`${name}/${args.length} is not defined (or not supported here)`);
+      yield* searching(name, args, input, run);
+  }
+}
+
+/** The functions that take a regular expression. @throws JqUnknown for any other name */
+function* searching(name: string, args: readonly JqNode[], input: Json, run: Run): Results {
+  const [a, b] = args;
+  const argument = (): Json => (a === undefined ? null : first(run(a)));
+  const expression = (flags: JqNode | undefined, more = ''): RegExp =>
+    safeExpression(textOf(argument()), [...new Set(more + (flags === undefined ? '' : textOf(first(run(flags)) ?? '')))].join(''));
+  switch (name) {
+    case 'split':
+      yield input === '' && b === undefined ? [] : textOf(input).split(b === undefined ? textOf(argument()) : expression(b));
+      return;
+    case 'splits':
+      yield* textOf(input).split(safeExpression(textOf(argument())));
+      return;
+    case 'test':
+      yield expression(b).test(textOf(input));
+      return;
+    case 'sub':
+    case 'gsub':
+      yield textOf(input).replace(expression(args[2], name === 'gsub' ? 'g' : ''), (...found: readonly unknown[]) =>
+        b === undefined ? '' : textOf(first(run(b, namedGroups(found.at(-1))))),
+      );
+      return;
+    case 'match':
+      throw new JqUnknown('match is not supported here: use test, capture or scan');
+    case 'capture':
+      for (const { groups } of textOf(input).matchAll(expression(b, 'g'))) return void (yield namedGroups(groups));
+      return;
+    case 'scan':
+      yield* Array.from(textOf(input).matchAll(expression(b, 'g')), ([whole, ...groups]) => (groups.length === 0 ? whole : groups));
+      return;
+    default:
+      throw new JqUnknown(`${name}/${args.length} is not defined (or not supported here)`);
   }
 }

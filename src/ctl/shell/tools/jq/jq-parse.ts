@@ -2,7 +2,7 @@
 
 export type JqNode =
   | { readonly type: 'identity' | 'recurse' }
-  | { readonly type: 'literal'; readonly value: string | number | boolean | null }
+  | { readonly type: 'literal'; readonly value: string | number | bigint | boolean | null }
   /** Texts and filters of `"a \(.b)"`, after a format such as `@base64d`. */
   | { readonly type: 'text'; readonly format: string; readonly parts: readonly (string | JqNode)[] }
   | { readonly type: 'index'; readonly from: JqNode; readonly at: JqNode; readonly quiet: boolean }
@@ -133,11 +133,6 @@ class Parser {
     try {
       if (this.#take('def')) return this.#definition();
       const left = this.#comma();
-      if (this.#take('as')) {
-        const pattern = this.#pattern();
-        this.#expect('|');
-        return { type: 'bind', from: left, pattern, body: this.#pipe() };
-      }
       return this.#take('|') ? { type: 'pipe', left, right: this.#pipe() } : left;
     } finally {
       this.#depth--;
@@ -193,9 +188,18 @@ class Parser {
   }
 
   #comma(): JqNode {
-    let left = this.#alternative();
-    while (this.#take(',')) left = { type: 'comma', left, right: this.#alternative() };
+    let left = this.#binding();
+    while (this.#take(',')) left = { type: 'comma', left, right: this.#binding() };
     return left;
+  }
+
+  /** In `a, b as $x | c` only `b` is bound. */
+  #binding(): JqNode {
+    const from = this.#alternative();
+    if (!this.#take('as')) return from;
+    const pattern = this.#pattern();
+    this.#expect('|');
+    return { type: 'bind', from, pattern, body: this.#pipe() };
   }
 
   #alternative(): JqNode {
@@ -285,7 +289,8 @@ class Parser {
         ? this.#text(this.#tokens[this.#at++] ?? '""', token)
         : { type: 'call', name: token, args: [] };
     if (token.startsWith('$')) return { type: 'variable', name: token.slice(1) };
-    if (/^\d/.test(token)) return { type: 'literal', value: Number(token) };
+    if (/^\d/.test(token))
+      return { type: 'literal', value: /^\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? BigInt(token) : Number(token) };
     if (token === 'if') return this.#conditional();
     if (token === 'try') {
       const body = this.#postfix();

@@ -9,6 +9,9 @@ export class JqProblem extends Error {
   override readonly name = 'JqProblem';
 }
 
+/** A function that is not there. jq finds that before it runs, so `try` and `?` do not hide it. */
+export class JqUnknown extends JqProblem {}
+
 /** All results of a filter, in order. */
 export type Results = Generator<Json, void>;
 
@@ -162,7 +165,7 @@ export function formatted(format: string, value: Json): string {
             : v === null
               ? ''
               : typeof v === 'string'
-                ? v
+                ? v.replace(/[\\\t\n\r]/g, (ch) => JSON.stringify(ch).slice(1, -1))
                 : jsonText(v, 0),
         )
         .join(format === '@csv' ? ',' : '\t');

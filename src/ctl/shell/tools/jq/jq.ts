@@ -5,7 +5,7 @@
 
 import { readOptions } from '#ctl/shell/commands/command.ts';
 import { complain, print, type Frame } from '#ctl/shell/frame.ts';
-import { environment } from '#ctl/shell/state.ts';
+import { loginEnvironment } from '#ctl/shell/state.ts';
 import type { Task } from '#ctl/shell/task.ts';
 import { openInputs, readLines } from '#ctl/shell/tools/inputs.ts';
 import { evaluateJq } from '#ctl/shell/tools/jq/jq-eval.ts';
@@ -15,12 +15,13 @@ import { readAll, readLine } from '#ctl/shell/streams.ts';
 import { jsonText, JsonProblem, readJsonTexts, type Json } from '#ctl/shell/tools/jq/json-text.ts';
 import { fromUtf8 } from '#kernel/bytes.ts';
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
+import { definedFunctions } from '#ctl/shell/tools/jq/jq-defined.ts';
 
 interface Setting {
   readonly filter: JqNode;
   readonly raw: boolean;
   readonly joined: boolean;
-  readonly indent: number;
+  readonly indent: number | 'tab';
   readonly sorted: boolean;
   readonly variables: ReadonlyMap<string, Json>;
   readonly inputs: Json[] | undefined;
@@ -28,13 +29,12 @@ interface Setting {
   readonly last: { isTrue: boolean | undefined } | undefined;
 }
 
-const NO_FUNCTIONS = new Map<string, never>();
 const PROBLEM = 5;
 const BAD_INPUT = 2;
 const BAD_PROGRAM = 3;
 
 export function* jq<W>(frame: Frame<W>, args: readonly string[], _name: string): Task<number, W> {
-  const variables = new Map<string, Json>([['ENV', new Map(Object.entries(environment(frame.state, {})))]]);
+  const variables = new Map<string, Json>([['ENV', new Map(Object.entries(loginEnvironment(frame.state)))]]);
   const plain: string[] = [];
   for (let i = 0; i < args.length; i++) {
     const arg = args[i] ?? '';
@@ -57,7 +57,7 @@ export function* jq<W>(frame: Frame<W>, args: readonly string[], _name: string):
     } else plain.push(arg);
   }
   variables.set('ARGS', new Map([['named', new Map([...variables].slice(1))]]));
-  const { flags, rest, unknown } = readOptions(plain, 'rcnsjSeMCaRfi:', {
+  const { flags, rest, unknown } = readOptions(plain, 'rcnsjSeMCTRfi:', {
     'raw-input': 'R',
     indent: 'i',
     'monochrome-output': 'M',
@@ -69,7 +69,7 @@ export function* jq<W>(frame: Frame<W>, args: readonly string[], _name: string):
     'join-output': 'j',
     'sort-keys': 'S',
     'exit-status': 'e',
-    tab: 'a',
+    tab: 'T',
     unbuffered: 'M',
   });
   if (unknown !== undefined) {
@@ -88,7 +88,7 @@ export function* jq<W>(frame: Frame<W>, args: readonly string[], _name: string):
     filter,
     raw: flags.has('r') || flags.has('j'),
     joined: flags.has('j'),
-    indent: flags.has('c') ? 0 : Math.min(8, Number(flags.get('i') ?? '2') || 0),
+    indent: flags.has('c') ? 0 : flags.has('T') ? 'tab' : Math.min(8, Number(flags.get('i') ?? '2') || 0),
     sorted: flags.has('S'),
     variables,
     inputs:
@@ -167,10 +167,11 @@ function* all<W>(frame: Frame<W>, text: string, setting: Setting): Task<number, 
 }
 
 function* one<W>(frame: Frame<W>, input: Json, setting: Setting): Task<number, W> {
+  const { host } = frame.state.shared;
   try {
     for (const value of evaluateJq(setting.filter, input, {
       variables: setting.variables,
-      functions: NO_FUNCTIONS,
+      functions: definedFunctions(host.epochMillis() / 1000 + host.now() / 1e6),
       inputs: setting.inputs,
     })) {
       const text = setting.raw && typeof value === 'string' ? value : jsonText(value, setting.indent, setting.sorted);

@@ -42,12 +42,13 @@ const isList = (value: Exclude<Json, string | number | bigint | boolean | null>)
 const byText = ([a]: readonly [string, Json], [b]: readonly [string, Json]): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** @param indent blanks a level, 0 for one line */
-export function jsonText(value: Json, indent: number, sorted = false, level = 1): string {
+export function jsonText(value: Json, indent: number | 'tab', sorted = false, level = 1): string {
   if (value === null || typeof value === 'boolean' || typeof value === 'number') return String(value);
   if (typeof value === 'bigint') return value.toString();
   if (typeof value === 'string') return JSON.stringify(value);
-  const gap = indent === 0 ? '' : `\n${' '.repeat(indent * level)}`;
-  const end = indent === 0 ? '' : `\n${' '.repeat(indent * (level - 1))}`;
+  const step = indent === 'tab' ? '\t' : ' '.repeat(indent);
+  const gap = indent === 0 ? '' : `\n${step.repeat(level)}`;
+  const end = indent === 0 ? '' : `\n${step.repeat(level - 1)}`;
   const inner = (v: Json): string => jsonText(v, indent, sorted, level + 1);
   if (!isList(value)) {
     const entries = sorted ? [...value].toSorted(byText) : [...value];
