@@ -8,7 +8,7 @@ import { unescape } from '#ctl/shell/awk/tokens.ts';
 import { type Frame, print } from '#ctl/shell/frame.ts';
 import { Pipe } from '#ctl/shell/pipe.ts';
 import { empty, openFile } from '#ctl/shell/redirect.ts';
-import { environment } from '#ctl/shell/state.ts';
+import { loginEnvironment } from '#ctl/shell/state.ts';
 import { readAll, readLine, writeTo, type OpenFile } from '#ctl/shell/streams.ts';
 import type { Task } from '#ctl/shell/task.ts';
 import { openInputs, type Input } from '#ctl/shell/tools/inputs.ts';
@@ -109,7 +109,9 @@ function* readInput<W>(frame: Frame<W>, machine: AwkMachine, outlets: Outlets, {
 
 export function* awk<W>(frame: Frame<W>, args: readonly string[], _name: string): Task<number, W> {
   const { program, files, separator, variables } = yield* readArguments(frame, args);
-  const machine = new AwkMachine(parseAwk(program), separator, variables, environment(frame.state, {}));
+  const { host } = frame.state.shared;
+  const seconds = (): number => Math.floor(host.epochMillis() / 1000 + host.now() / 1e6);
+  const machine = new AwkMachine(parseAwk(program), separator, variables, loginEnvironment(frame.state), seconds);
   const outlets = new Outlets();
   machine.begin();
   yield* outlets.pass(frame, machine.take());

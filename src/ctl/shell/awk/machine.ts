@@ -5,6 +5,7 @@ import type { AwkExpression, AwkPlace, AwkProgram, AwkRule, AwkStatement, AwkTar
 import { trouble } from '#ctl/shell/awk/tokens.ts';
 import { calculate, compare, formatted, fromOutside, isTrue, numberOf, split, textOf, type AwkValue } from '#ctl/shell/awk/values.ts';
 import { safeExpression } from '#ctl/shell/tools/expression.ts';
+import { formatDate } from '#ctl/text/dates.ts';
 
 type AwkArray = Map<string, AwkValue>;
 
@@ -21,11 +22,14 @@ export interface AwkOutput {
 /** Rounds of loops and calls of functions: one program holds up everything else. */
 const STEPS_MAX = 5_000_000;
 const DEPTH_MAX = 200;
+const SECONDS_MAX = 1e12;
 const FIELDS_MAX = 10_000;
 
 /** Mutable; lives as long as the program runs. */
 export class AwkMachine {
   readonly #program: AwkProgram;
+  /** The present Unix time. */
+  readonly #seconds: () => number;
   readonly #globals = new Map<string, AwkValue | AwkArray>([
     ['OFS', ' '],
     ['ORS', '\n'],
@@ -47,10 +51,17 @@ export class AwkMachine {
   exited = false;
   code = 0;
 
-  constructor(program: AwkProgram, separator: string, variables: ReadonlyMap<string, string>, env: Readonly<Record<string, string>>) {
+  constructor(
+    program: AwkProgram,
+    separator: string,
+    variables: ReadonlyMap<string, string>,
+    env: Readonly<Record<string, string>>,
+    seconds: () => number,
+  ) {
     this.#program = program;
+    this.#seconds = seconds;
     this.#globals.set('FS', separator);
-    this.#globals.set('ENVIRON', new Map(Object.entries(env)));
+    this.#globals.set('ENVIRON', new Map(Object.entries(env).map(([name, text]) => [name, fromOutside(text)])));
     for (const [name, value] of variables) this.#globals.set(name, fromOutside(value));
   }
 
@@ -153,7 +164,8 @@ export class AwkMachine {
       case 'printf':
         return this.#print(statement);
       case 'expression':
-        this.#value(statement.of);
+        if (statement.of.type === 'call' && statement.of.name === 'system') this.#say('system', this.#source(statement.of.args[0]), '');
+        else this.#value(statement.of);
         return undefined;
       case 'if':
         if (isTrue(this.#value(statement.test))) return this.#run(statement.yes);
@@ -198,7 +210,10 @@ export class AwkMachine {
 
   #print({ type, args, to }: Extract<AwkStatement, { readonly type: 'print' | 'printf' }>): undefined {
     const values = args.map((arg) => this.#value(arg));
-    const words = values.length === 0 ? [this.#line] : values.map(textOf);
+    const form = this.#plain('OFMT');
+    const shown = (value: AwkValue): string =>
+      form !== undefined && typeof value === 'number' && !Number.isInteger(value) ? formatted([form, value]) : textOf(value);
+    const words = values.length === 0 ? [this.#line] : values.map(shown);
     const text = type === 'printf' ? formatted(values) : words.join(textOf(this.#plain('OFS'))) + textOf(this.#plain('ORS'));
     if (to === undefined) this.#say('stdout', '', text);
     else this.#say(to.kind, textOf(this.#value(to.name)), text);
@@ -246,7 +261,7 @@ export class AwkMachine {
       case 'field': {
         const at = numberOf(this.#value(node.at));
         if (at < 0) throw trouble(`there is no field ${at}`);
-        return at === 0 ? fromOutside(this.#line) : this.#fields[at - 1];
+        return at === 0 ? fromOutside(this.#line) : (this.#fields[at - 1] ?? '');
       }
       case 'not':
         return isTrue(this.#value(node.of)) ? 0 : 1;
@@ -261,11 +276,13 @@ export class AwkMachine {
       case 'assign': {
         const operator = node.operator.slice(0, -1);
         const given = this.#value(node.value);
-        return this.#assign(node.to, operator === '' ? given : calculate(operator, numberOf(this.#value(node.to)), numberOf(given)));
+        const to = this.#settled(node.to);
+        return this.#assign(to, operator === '' ? given : calculate(operator, numberOf(this.#value(to)), numberOf(given)));
       }
       case 'step': {
-        const before = numberOf(this.#value(node.to));
-        this.#assign(node.to, before + node.by);
+        const to = this.#settled(node.to);
+        const before = numberOf(this.#value(to));
+        this.#assign(to, before + node.by);
         return node.before ? before + node.by : before;
       }
       case 'binary':
@@ -273,6 +290,11 @@ export class AwkMachine {
       case 'call':
         return this.#call(node.name, node.args);
     }
+  }
+
+  /** The index of `a[i++] += 1` is worked out once. */
+  #settled(to: AwkPlace): AwkPlace {
+    return to.type === 'item' ? { ...to, index: [{ type: 'string', value: this.#key(to.index) }] } : to;
   }
 
   #assign(to: AwkPlace, value: AwkValue): AwkValue {
@@ -356,11 +378,17 @@ export class AwkMachine {
         else this.#set(text);
         return 1;
       }
+      case 'systime':
+        return this.#seconds();
+      case 'strftime': {
+        const seconds = numberOf(value(second) ?? this.#seconds());
+        if (!(Math.abs(seconds) < SECONDS_MAX)) throw trouble(`${seconds} is no time`);
+        return formatDate(seconds * 1000, 0, textOf(value(first) ?? '%a %b %e %T UTC %Y'));
+      }
       case 'sprintf':
         return formatted(args.map((arg) => this.#value(arg)));
-      case 'system':
-        this.#say('system', textOf(value(first)), '');
-        return 0;
+      case 'system': // the command runs after the rules of this line
+        throw trouble('the result of system() is not supported here: test the command in a `while read` loop');
       case 'close':
         this.#say('close', textOf(value(first)), '');
         return 0;
@@ -396,6 +424,11 @@ export class AwkMachine {
       return leave?.type === 'return' ? leave.value : undefined;
     } finally {
       this.#locals = before;
+      // A name that had no value becomes the array that the function made of it.
+      for (const [i, arg] of args.entries()) {
+        const made = locals.get(parameters[i] ?? '');
+        if (arg.type === 'variable' && made instanceof Map) this.#scope(arg.name).set(arg.name, made);
+      }
       this.#depth--;
     }
   }

@@ -296,6 +296,7 @@ class Parser {
   #expression(): AwkExpression {
     return this.#deeper(() => {
       const left = this.#level(0);
+      if (this.#is('|') && !this.#isPrinting) throw trouble('getline is not supported here for commands: use -v name="$(command)"');
       if (this.#take('?')) {
         this.#lines();
         const yes = this.#expression();

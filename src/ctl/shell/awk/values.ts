@@ -70,7 +70,7 @@ export function formatted(values: readonly AwkValue[]): string {
     if (kind === 's') return textOf(value);
     return String('diouxX'.includes(kind) ? BigInt(Math.trunc(numberOf(value)) || 0) : numberOf(value));
   });
-  return textOfBytes(format(text, [...args, ...kinds.slice(args.length).map(() => '')]));
+  return textOfBytes(format(text.replaceAll('\\', '\\\\'), [...args, ...kinds.slice(args.length).map(() => '')]));
 }
 
 /**
