@@ -3,7 +3,7 @@
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
 import { spend } from '#ctl/shell/loop.ts';
 import { base64, fromBase64 } from '#kernel/text/base64.ts';
-import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
+import { knownOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { complain, print } from '#ctl/shell/frame.ts';
 import { readAll } from '#ctl/shell/streams.ts';
 import { openInputs } from '#ctl/shell/tools/inputs.ts';
@@ -21,7 +21,7 @@ const seq: ShellCommand = function* (frame, args) {
     flags,
     rest: words,
     unknown,
-  } = readOptions(end < 0 ? args : args.toSpliced(end, 0, '--'), 'ws:f:', { format: 'f', separator: 's', 'equal-width': 'w' });
+  } = knownOptions('seq', end < 0 ? args : args.toSpliced(end, 0, '--'), 'ws:f:', { format: 'f', separator: 's', 'equal-width': 'w' });
   if (unknown !== undefined) throw new CommandProblem(`seq: invalid option -- '${unknown}'`);
   const [width, separator = '\n', form] = [flags.has('w'), flags.get('s'), flags.get('f')];
   const numbers = words.map(Number);
@@ -58,7 +58,7 @@ const yes: ShellCommand = function* (frame, args) {
 };
 
 const base64Tool: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'dDiw:', { decode: 'd', wrap: 'w', 'ignore-garbage': 'i' });
+  const { flags, rest } = knownOptions('base64', args, 'dDiw:', { decode: 'd', wrap: 'w', 'ignore-garbage': 'i' });
   const { inputs, missing } = yield* openInputs(frame, 'base64', rest);
   for (const { pipe } of inputs) {
     const data: Bytes = yield* readAll(pipe);

@@ -1,7 +1,7 @@
 /** Tools that copy, or put inputs together: dd, paste. */
 
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
-import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
+import { knownOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { complain, print } from '#ctl/shell/frame.ts';
 import { empty, openFile } from '#ctl/shell/redirect.ts';
 import { readSome, type Sink } from '#ctl/shell/streams.ts';
@@ -81,7 +81,7 @@ const dd: ShellCommand = function* (frame, args) {
  * `paste`: lines of files side by side; `-s` those of each file in one line; each `-` takes its turn at standard input.
  */
 const paste: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'sd:', { serial: 's', delimiters: 'd' });
+  const { flags, rest } = knownOptions('paste', args, 'sd:', { serial: 's', delimiters: 'd' });
   const marks = Array.from((flags.get('d') ?? '\t').replaceAll('\\n', '\n').replaceAll('\\t', '\t').replaceAll('\\0', '\0'));
   const mark = (i: number): string => (marks[i % marks.length] ?? '').replace('\0', '');
   const joined = (pieces: readonly string[]): string => `${pieces.map((piece, i) => (i === 0 ? piece : mark(i - 1) + piece)).join('')}\n`;

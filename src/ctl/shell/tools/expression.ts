@@ -22,7 +22,14 @@ export const CLASSES: Readonly<Record<string, string>> = {
   word: '\\w',
 };
 
-const withClasses = (source: string): string => source.replace(/\[:(\w+):\]/g, (all, name: string) => CLASSES[name] ?? all);
+const withClasses = (source: string): string =>
+  source
+    .replace(/\[:(\w+):\]/g, (all, name: string) => CLASSES[name] ?? all)
+    // A `]` that comes first in a set belongs to it.
+    .replace(/\\.|\[\^?\]?(?:\\.|[^\]\\])*\]/g, (set) => set.replace(/^(\[\^?)\]/, '$1\\]'));
+
+/** GNU's `\<` and `\>` in an extended expression. */
+export const withWordEnds = (source: string): string => source.replace(/\\./g, (pair) => (/[<>]/.test(pair) ? '\\b' : pair));
 
 /** A basic expression (grep, sed without -E) as an extended one: there `\(` groups and `(` is itself. */
 export function extendedOf(basic: string): string {
@@ -53,7 +60,8 @@ export function extendedOf(basic: string): string {
 /** @throws CommandProblem for an expression that is none, or that could take forever */
 export function safeExpression(extended: string, flags = ''): RegExp {
   const source = withClasses(extended);
-  if (repeatsRepetitions(source)) throw new CommandProblem(`${extended}: a repetition of repetitions could take forever here`, 2);
+  if (repeatsRepetitions(source))
+    throw new CommandProblem(`${extended}: a repetition of repetitions could take forever here: repeat a set, as in [0-9.]+`, 2);
   try {
     return new RegExp(source, flags);
   } catch {

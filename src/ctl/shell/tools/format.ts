@@ -21,13 +21,16 @@ export function unescape(text: string): Bytes {
   return concatBytes([...parts, bytesOfText(text.slice(last))]);
 }
 
+/** Unlike printf, echo leaves the backslash before a quote, as JSON needs it. */
+const keepingQuotes = (text: string): string => text.replace(/\\./g, (pair) => (/["']/.test(pair) ? `\\${pair}` : pair));
+
 /** `echo` with `-n`, `-e`, `-E`. */
 export function echoText(args: readonly string[]): Bytes {
   const end = args.findIndex((a) => !/^-[neE]+$/.test(a));
   const flags = args.slice(0, end < 0 ? args.length : end).join('');
   const text = args.slice(end < 0 ? args.length : end).join(' ');
   const cut = flags.includes('e') ? text.indexOf('\\c') : -1;
-  const body = flags.includes('e') ? unescape(cut < 0 ? text : text.slice(0, cut)) : bytesOfText(text);
+  const body = flags.includes('e') ? unescape(keepingQuotes(cut < 0 ? text : text.slice(0, cut))) : bytesOfText(text);
   return flags.includes('n') || cut >= 0 ? body : concatBytes([body, utf8('\n')]);
 }
 
@@ -100,12 +103,15 @@ function convert(kind: string, arg: string, precision: string | undefined): Byte
       return bytesOfText(arg.slice(0, 1));
     case 'd':
     case 'i':
+      return bytesOfText(
+        String(numberOf(arg)).replace(/\d+/, (digits) => digits.padStart(Math.min(Number(precision ?? 0), WIDTH_MAX), '0')),
+      );
     case 'u':
-      return bytesOfText(String(numberOf(arg)));
+      return bytesOfText(String(unsigned(arg)));
     case 'x':
-      return bytesOfText(numberOf(arg).toString(16));
+      return bytesOfText(unsigned(arg).toString(16));
     case 'X':
-      return bytesOfText(numberOf(arg).toString(16).toUpperCase());
+      return bytesOfText(unsigned(arg).toString(16).toUpperCase());
     case 'o':
       return bytesOfText(numberOf(arg).toString(8));
     case 'f':
@@ -127,9 +133,13 @@ function numberOf(text: string): bigint {
   if (text === '') return 0n;
   if (/^\s/.test(text)) return numberOf(text.trimStart());
   if (/^["']/.test(text)) return BigInt(text.codePointAt(1) ?? 0);
+  if (/^0[0-7]+$/.test(text)) return BigInt(`0o${text}`);
   if (/^-?(0[xX][0-9a-fA-F]+|\d+)$/.test(text)) return text.startsWith('-') ? -BigInt(text.slice(1)) : BigInt(text);
   throw new CommandProblem(`printf: ${text}: invalid number`);
 }
+
+/** Half of etcd's ids are negative once they have been through `$(( ))`. */
+const unsigned = (text: string): bigint => BigInt.asUintN(64, numberOf(text));
 
 const WIDTH_MAX = 100_000;
 

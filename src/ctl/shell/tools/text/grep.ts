@@ -6,7 +6,7 @@ import { readOptions } from '#ctl/shell/commands/command.ts';
 import { type Frame, print } from '#ctl/shell/frame.ts';
 import { readLine } from '#ctl/shell/streams.ts';
 import type { Task } from '#ctl/shell/task.ts';
-import { extendedOf, safeExpression } from '#ctl/shell/tools/expression.ts';
+import { extendedOf, safeExpression, withWordEnds } from '#ctl/shell/tools/expression.ts';
 import { openInputs, type Input, readLines } from '#ctl/shell/tools/inputs.ts';
 import { walk } from '#ctl/shell/tools/file-tools.ts';
 
@@ -19,6 +19,8 @@ const LONG: Readonly<Record<string, string>> = {
   'perl-regexp': 'P',
   regexp: 'e',
   count: 'c',
+  recursive: 'r',
+  'no-filename': 'h',
   'only-matching': 'o',
   'files-with-matches': 'l',
   'line-number': 'n',
@@ -62,7 +64,7 @@ export function* grep<W>(frame: Frame<W>, args: readonly string[], _name: string
   const has = (letter: string): boolean => flags.has(letter);
   const alternatives = patterns
     .flatMap((p) => p.split('\n'))
-    .map((p) => (has('F') ? patternText(p) : has('P') ? withoutKeep(p) : has('E') ? p : extendedOf(p)));
+    .map((p) => (has('F') ? patternText(p) : has('P') ? withoutKeep(p) : has('E') ? withWordEnds(p) : extendedOf(p)));
   const source = alternatives.length === 1 ? (alternatives[0] ?? '') : alternatives.map((p) => `(?:${p})`).join('|') || '(?!)';
   const whole = has('x') ? `^(?:${source})$` : has('w') ? `(?<!\\w)(?:${source})(?!\\w)` : source;
   const context = Number(flags.get('C') ?? '0');
@@ -73,7 +75,7 @@ export function* grep<W>(frame: Frame<W>, args: readonly string[], _name: string
     max: Number(flags.get('m') ?? Infinity),
     before: Number(flags.get('B') ?? context),
     after: Number(flags.get('A') ?? context),
-    named: (inputs.length > 1 || files[0] !== given[0] || has('H')) && !has('h'),
+    named: (files.length > 1 || files[0] !== given[0] || has('H')) && !has('h'),
   };
   let found = false;
   for (const input of inputs) {
@@ -81,7 +83,7 @@ export function* grep<W>(frame: Frame<W>, args: readonly string[], _name: string
     found ||= count > 0;
     if (found && has('q')) return 0;
   }
-  return found ? 0 : missing > 0 ? 2 : 1;
+  return missing > 0 ? 2 : found ? 0 : 1;
 }
 
 function* filesBelow<W>(frame: Frame<W>, roots: readonly string[]): Task<readonly string[], W> {
@@ -101,7 +103,10 @@ function* searchOne<W>(frame: Frame<W>, input: Input, search: Search): Task<numb
   const show = (text: string, at: number, mark: string): Task<void, W> =>
     print(frame, `${label === '' ? '' : label + mark}${has('n') ? at + mark : ''}${text}\n`);
   const quiet = has('c') || has('q') || has('l');
-  for (let line = yield* readLine(input.pipe); line !== undefined && (count < search.max || owed > 0); line = yield* readLine(input.pipe)) {
+  // With -m it ends at the last hit, and does not wait for another line of a watch.
+  while (count < search.max || owed > 0) {
+    const line = yield* readLine(input.pipe);
+    if (line === undefined) break;
     number++;
     search.expression.lastIndex = 0;
     const isHit = count < search.max && search.expression.test(line.text) !== has('v');

@@ -6,9 +6,9 @@
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
 import { resolvePath } from '#ctl/file-request.ts';
 import { formatDate } from '#ctl/text/dates.ts';
-import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
+import { knownOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { print } from '#ctl/shell/frame.ts';
-import { environment, setVariable } from '#ctl/shell/state.ts';
+import { loginEnvironment } from '#ctl/shell/state.ts';
 import { readAll, readLine, readSome, writeTo, type Sink } from '#ctl/shell/streams.ts';
 import { echoText, format } from '#ctl/shell/tools/format.ts';
 import { empty, endFed, openFile } from '#ctl/shell/redirect.ts';
@@ -17,6 +17,7 @@ import { charactersOf } from '#ctl/shell/tools/text/character-sets.ts';
 import { sort } from '#ctl/shell/tools/text/sort.ts';
 import { bytesOfText, textOfBytes, type Bytes } from '#kernel/bytes.ts';
 import { sizeOf } from '#ctl/shell/tools/size-tools.ts';
+import { assignTo } from '#ctl/shell/words/numbers.ts';
 
 const echo: ShellCommand = function* (frame, args) {
   yield* print(frame, echoText(args));
@@ -33,12 +34,12 @@ const printf: ShellCommand = function* (frame, args) {
     formatDate(Number(seconds) < 0 ? host.epochMillis() + Math.floor(host.now() / 1000) : Number(seconds) * 1000, host.now(), shown);
   const text = format(first, rest, time);
   if (name === undefined) yield* print(frame, text);
-  else setVariable(frame.state, name, textOfBytes(text));
+  else assignTo(frame, name, textOfBytes(text));
   return 0;
 };
 
 const cat: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'nAbesvETt', { number: 'n', 'show-all': 'A', 'show-ends': 'E', 'show-tabs': 'T' });
+  const { flags, rest } = knownOptions('cat', args, 'nAevETt', { number: 'n', 'show-all': 'A', 'show-ends': 'E', 'show-tabs': 'T' });
   const isShown = ['A', 'e', 'v', 'E', 'T', 't'].some((letter) => flags.has(letter));
   const { inputs, missing } = yield* openInputs(frame, 'cat', rest);
   let number = 0;
@@ -53,6 +54,13 @@ const cat: ShellCommand = function* (frame, args) {
   }
   return missing > 0 ? 1 : 0;
 };
+
+const pager: ShellCommand = (frame, args, name) =>
+  cat(
+    frame,
+    args.filter((arg) => !/^-./.test(arg)),
+    name,
+  );
 
 /** `cat -A` and its parts: what one does not see, written out. */
 function visible(data: Bytes, flags: ReadonlyMap<string, string>): string {
@@ -69,23 +77,35 @@ function visible(data: Bytes, flags: ReadonlyMap<string, string>): string {
 }
 
 /** `-n 3`, `-3`, `-c 10`. */
-function countOf(args: readonly string[]): {
+function countOf(
+  tool: string,
+  args: readonly string[],
+): {
   readonly count: string;
   readonly bytes: boolean;
   readonly rest: readonly string[];
   readonly follow: boolean;
+  /** What stands above the lines of a file. */
+  readonly title: (name: string, index: number) => string;
 } {
-  const plain = args.map((a, i) => (/^-\d+$/.test(a) && !/^-[nc]$/.test(args[i - 1] ?? '') ? `-n${a.slice(1)}` : a));
-  const { flags, rest } = readOptions(plain, 'n:c:qvfF', { lines: 'n', bytes: 'c', follow: 'f' });
-  return { count: flags.get('c') ?? flags.get('n') ?? '10', bytes: flags.has('c'), rest, follow: flags.has('f') || flags.has('F') };
+  const plain = args.map((a, i) => (/^[-+]\d+$/.test(a) && !/^-[nc]$/.test(args[i - 1] ?? '') ? `-n${a.replace('-', '')}` : a));
+  const { flags, rest } = knownOptions(tool, plain, 'n:c:qvfF', { lines: 'n', bytes: 'c', follow: 'f', quiet: 'q' });
+  const isNamed = flags.has('v') || (rest.length > 1 && !flags.has('q'));
+  return {
+    title: (name, index) => (isNamed ? `${index > 0 ? '\n' : ''}==> ${name === '-' ? 'standard input' : name} <==\n` : ''),
+    count: flags.get('c') ?? flags.get('n') ?? '10',
+    bytes: flags.has('c'),
+    rest,
+    follow: flags.has('f') || flags.has('F'),
+  };
 }
 
 const head: ShellCommand = function* (frame, args) {
-  const { count, bytes, rest } = countOf(args);
+  const { count, bytes, rest, title } = countOf('head', args);
   const wanted = sizeOf(count);
   const { inputs, missing } = yield* openInputs(frame, 'head', rest);
-  for (const { name, pipe } of inputs) {
-    if (inputs.length > 1) yield* print(frame, `==> ${name === '-' ? 'standard input' : name} <==\n`);
+  for (const [i, { name, pipe }] of inputs.entries()) {
+    yield* print(frame, title(name, i));
     if (wanted < 0) {
       const all = bytes ? yield* readAll(pipe) : yield* readLines([{ name, pipe }]);
       yield* print(
@@ -122,17 +142,17 @@ const head: ShellCommand = function* (frame, args) {
 const FOLLOW_MICROS = 500_000;
 
 const tail: ShellCommand = function* (frame, args) {
-  const { count, bytes, rest, follow } = countOf(args);
+  const { count, bytes, rest, follow, title } = countOf('tail', args);
   const fromStart = count.startsWith('+');
   const wanted = Math.abs(sizeOf(count));
   const { inputs, missing } = yield* openInputs(frame, 'tail', rest);
-  for (const { name, pipe } of inputs) {
-    if (inputs.length > 1) yield* print(frame, `==> ${name === '-' ? 'standard input' : name} <==\n`);
+  for (const [i, { name, pipe }] of inputs.entries()) {
+    yield* print(frame, title(name, i));
     const data: Bytes = yield* readAll(pipe);
     if (bytes) yield* print(frame, fromStart ? data.subarray(wanted - 1) : data.subarray(Math.max(0, data.length - wanted)));
     else {
       const lines = textOfBytes(data).split(/(?<=\n)/);
-      yield* print(frame, (fromStart ? lines.slice(wanted - 1) : wanted === 0 ? [] : lines.slice(-wanted)).join(''));
+      yield* print(frame, (fromStart ? lines.slice(Math.max(0, wanted - 1)) : wanted === 0 ? [] : lines.slice(-wanted)).join(''));
     }
   }
   const [file] = rest;
@@ -151,7 +171,7 @@ const tail: ShellCommand = function* (frame, args) {
 };
 
 const wc: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'lwcm', { lines: 'l', words: 'w', bytes: 'c', chars: 'm' });
+  const { flags, rest } = knownOptions('wc', args, 'lwcm', { lines: 'l', words: 'w', bytes: 'c', chars: 'm' });
   const { inputs, missing } = yield* openInputs(frame, 'wc', rest);
   const kinds = ['l', 'w', 'm', 'c'].filter((k) => (flags.size === 0 ? k !== 'm' : flags.has(k)));
   const totals = kinds.map(() => 0);
@@ -182,7 +202,7 @@ const wc: ShellCommand = function* (frame, args) {
 };
 
 const uniq: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'cdui', { count: 'c', repeated: 'd', unique: 'u' });
+  const { flags, rest } = knownOptions('uniq', args, 'cdui', { count: 'c', repeated: 'd', unique: 'u' });
   const { inputs } = yield* openInputs(frame, 'uniq', rest);
   const groups: { readonly line: string; count: number }[] = [];
   for (const line of yield* readLines(inputs)) {
@@ -208,7 +228,7 @@ function places(list: string): (at: number) => boolean {
 }
 
 const cut: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'd:f:c:b:sO:C', {
+  const { flags, rest } = knownOptions('cut', args, 'd:f:c:b:sO:C', {
     delimiter: 'd',
     fields: 'f',
     characters: 'c',
@@ -233,7 +253,7 @@ const cut: ShellCommand = function* (frame, args) {
 };
 
 const tr: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'dscC', { delete: 'd', 'squeeze-repeats': 's', complement: 'c' });
+  const { flags, rest } = knownOptions('tr', args, 'dscC', { delete: 'd', 'squeeze-repeats': 's', complement: 'c' });
   const [from = '', to = ''] = rest.map((set) => set);
   if (rest.length === 0) throw new CommandProblem('tr: missing operand');
   const source = charactersOf(from);
@@ -244,14 +264,13 @@ const tr: ShellCommand = function* (frame, args) {
     if (!has(ch) || target.length === 0) return ch;
     return complement ? (target.at(-1) ?? ch) : (target[Math.min(source.indexOf(ch), target.length - 1)] ?? ch);
   };
-  const squeezed = target.length > 0 && !flags.has('d') ? target : rest.length > 1 ? target : source;
   let last = '';
   for (let data: Bytes = yield* readSome(frame.streams.stdin); data.length > 0; data = yield* readSome(frame.streams.stdin)) {
     let out = '';
     for (const ch of textOfBytes(data)) {
       if (flags.has('d') && has(ch)) continue;
       const next = flags.has('d') ? ch : replace(ch);
-      if (flags.has('s') && next === last && squeezed.includes(next)) continue;
+      if (flags.has('s') && next === last && (rest.length > 1 ? target.includes(next) : has(next))) continue;
       last = next;
       out += next;
     }
@@ -261,7 +280,7 @@ const tr: ShellCommand = function* (frame, args) {
 };
 
 const tee: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'ai', { append: 'a' });
+  const { flags, rest } = knownOptions('tee', args, 'ai', { append: 'a' });
   const { host } = frame.state.shared;
   const sinks: Sink[] = [];
   for (const name of rest) {
@@ -286,11 +305,7 @@ const tee: ShellCommand = function* (frame, args) {
 /** Each line changed, or the lines in another order. */
 const overLines = (tool: string, change: (lines: readonly string[]) => readonly string[]): ShellCommand =>
   function* (frame, args) {
-    const { inputs, missing } = yield* openInputs(
-      frame,
-      tool,
-      args.filter((a) => !a.startsWith('-') || a === '-'),
-    );
+    const { inputs, missing } = yield* openInputs(frame, tool, knownOptions(tool, args, '').rest);
     yield* print(
       frame,
       change(yield* readLines(inputs))
@@ -300,11 +315,20 @@ const overLines = (tool: string, change: (lines: readonly string[]) => readonly 
     return missing > 0 ? 1 : 0;
   };
 
+const nl: ShellCommand = (frame, args, name) => {
+  const { flags, rest } = knownOptions(name, args, 'b:w:s:');
+  const [width, gap] = [Math.min(Number(flags.get('w') ?? 6), 100), flags.get('s') ?? '\t'];
+  let number = 0;
+  const numbered = (line: string): string =>
+    line === '' && flags.get('b') !== 'a' ? ''.padEnd(width + gap.length) : String(++number).padStart(width) + gap + line;
+  return overLines(name, (lines) => lines.map(numbered))(frame, rest, name);
+};
+
 const byteSize = (text: string): number => bytesOfText(text).length;
 
 /** `column -t`: words in columns; `-s` says what stands between them. */
 const column: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'ts:o:nx', { table: 't', separator: 's', 'output-separator': 'o' });
+  const { flags, rest } = knownOptions('column', args, 'ts:o:nx', { table: 't', separator: 's', 'output-separator': 'o' });
   const { inputs, missing } = yield* openInputs(frame, 'column', rest);
   const rows = columns(yield* readLines(inputs), flags.get('s') ?? '', flags.get('o') ?? '  ');
   yield* print(frame, rows.map((row) => `${row}\n`).join(''));
@@ -329,7 +353,7 @@ function columns(lines: readonly string[], separators: string, gap: string): rea
 
 /** `fold`: lines of at most so many characters; `-s` cuts at blanks. */
 const fold: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'sbw:', { width: 'w', spaces: 's' });
+  const { flags, rest } = knownOptions('fold', args, 'sbw:', { width: 'w', spaces: 's' });
   const { inputs, missing } = yield* openInputs(frame, 'fold', rest);
   const width = Math.max(1, Number(flags.get('w') ?? '80') || 80);
   for (const line of yield* readLines(inputs)) {
@@ -347,7 +371,7 @@ const fold: ShellCommand = function* (frame, args) {
 
 /** `envsubst`: `$NAME` and `${NAME}` become what the environment has; with an argument only those that it names. */
 const envsubst: ShellCommand = function* (frame, args) {
-  const env = environment(frame.state, {});
+  const env = loginEnvironment(frame.state);
   const only = args[0]?.match(/\w+/g);
   const text = textOfBytes(yield* readAll(frame.streams.stdin));
   const value = (all: string, braced?: string, plain?: string): string => {
@@ -362,8 +386,8 @@ export const LINE_TOOLS: Readonly<Record<string, ShellCommand>> = {
   echo,
   printf,
   cat,
-  less: cat,
-  more: cat,
+  less: pager,
+  more: pager,
   head,
   tail,
   wc,
@@ -374,7 +398,7 @@ export const LINE_TOOLS: Readonly<Record<string, ShellCommand>> = {
   tee,
   tac: overLines('tac', (lines) => lines.toReversed()),
   rev: overLines('rev', (lines) => lines.map((l) => Array.from(l).toReversed().join(''))),
-  nl: overLines('nl', (lines) => lines.map((l, i) => (l === '' ? '' : `${String(i + 1).padStart(6)}\t${l}`))),
+  nl,
   column,
   envsubst,
   fold,

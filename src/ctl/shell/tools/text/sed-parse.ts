@@ -1,7 +1,7 @@
 /** The script of `sed`. */
 
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
-import { extendedOf, safeExpression } from '#ctl/shell/tools/expression.ts';
+import { extendedOf, safeExpression, withWordEnds } from '#ctl/shell/tools/expression.ts';
 
 export type Address =
   | { readonly type: 'line'; readonly line: number }
@@ -51,6 +51,8 @@ class Reader {
   readonly #text: string;
   readonly #extended: boolean;
   #at = 0;
+  /** The expression before, which an empty one stands for. */
+  #source = '';
 
   constructor(text: string, extended: boolean) {
     this.#text = text;
@@ -111,10 +113,13 @@ class Reader {
       case 'a':
       case 'i':
       case 'c': {
-        const end = this.#text.indexOf('\n', this.#at + (this.#text.startsWith('\\\n', this.#at) ? 2 : 0));
-        const line = this.#text.slice(this.#at, end < 0 ? undefined : end);
-        this.#at = end < 0 ? this.#text.length : end;
-        return { ...place, type: name, text: line.replace(/^\\?\n?\s*/, '') };
+        const line = /^(?:\\.|[^\n])*/s.exec(this.#text.slice(this.#at))?.[0] ?? '';
+        this.#at += line.length;
+        return {
+          ...place,
+          type: name,
+          text: line.replace(/^\s*(?:\\\n?)?/, '').replace(/\\(.)/gs, (_, ch: string) => (ch === 'n' ? '\n' : ch === 't' ? '\t' : ch)),
+        };
       }
       case '':
         throw problem('missing command');
@@ -148,7 +153,8 @@ class Reader {
   }
 
   #expression(source: string, flags: string): RegExp {
-    return safeExpression(this.#extended ? source : extendedOf(source), flags);
+    if (source !== '') this.#source = this.#extended ? withWordEnds(source) : extendedOf(source);
+    return safeExpression(this.#source, `${flags}s`);
   }
 
   /** Up to the next delimiter, which is skipped. */
@@ -188,11 +194,13 @@ class Reader {
 /** `&`, `\1` and text. */
 function pieces(by: string): readonly Piece[] {
   const out: Piece[] = [];
-  const parts = by.split(/(\\[\s\S]|&)/);
+  const parts = by.split(/(\\x[\da-fA-F]{2}|\\[\s\S]|&)/);
   for (const part of parts) {
     if (part === '&') out.push(0);
     else if (/^\\\d$/.test(part)) out.push(Number(part.slice(1)));
     else if (/^\\[ULEul]$/.test(part)) out.push({ letter: part.slice(1) });
+    else if (/^\\x../.test(part)) out.push(String.fromCharCode(Number.parseInt(part.slice(2), 16)));
+    else if (part === '\\r') out.push('\r');
     else if (part === '\\n') out.push('\n');
     else if (part === '\\t') out.push('\t');
     else if (part.startsWith('\\')) out.push(part.slice(1));

@@ -13,7 +13,7 @@ import { writeWhole } from '#ctl/shell/tools/whole-file.ts';
 export function* sed<W>(frame: Frame<W>, args: readonly string[], _name: string): Task<number, W> {
   const { flags, rest, unknown } = readOptions(
     args.map((a) => (/^-i./.test(a) ? '-i' : a)),
-    'nErsie:u',
+    'nErie:u',
     {
       quiet: 'n',
       silent: 'n',
@@ -23,7 +23,8 @@ export function* sed<W>(frame: Frame<W>, args: readonly string[], _name: string)
       expression: 'e',
     },
   );
-  if (unknown !== undefined) throw new CommandProblem(`sed: option -${unknown} is not supported here`);
+  if (unknown !== undefined)
+    throw new CommandProblem(`sed: option -${unknown} is not supported here (-n, -e, -E and -i are; \`paste -sd,\` joins lines)`);
   const script = args.flatMap((a, i) =>
     /^-[nErsu]*e$/.test(a) || a === '--expression' ? [args[i + 1] ?? ''] : (/^--expression=(.*)/s.exec(a)?.[1] ?? []),
   );
@@ -203,7 +204,7 @@ class Editor {
           return 'again';
         }
         case 'c':
-          this.#out.push(command.text);
+          if (!this.#within.has(command)) this.#out.push(command.text);
           return 'deleted';
         case 'd':
           return 'deleted';
@@ -284,8 +285,9 @@ function applies(command: SedCommand, number: number, last: boolean, text: strin
   let hit: boolean;
   if (from === undefined) hit = true;
   else if (to === undefined) hit = matches(from, number, last, text);
-  else if (within.has(command)) {
+  else if (within.has(command) || (number === 1 && from.type === 'line' && from.line === 0)) {
     hit = true;
+    if (number === 1) within.set(command, number);
     if (to.type === 'line' ? number >= to.line : matches(to, number, last, text)) within.delete(command);
   } else {
     hit = matches(from, number, last, text);

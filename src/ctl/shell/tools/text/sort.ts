@@ -4,7 +4,7 @@
  */
 
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
-import { readOptions, type Options, type ShellCommand } from '#ctl/shell/commands/command.ts';
+import { knownOptions, type Options, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { print } from '#ctl/shell/frame.ts';
 import { openInputs, readLines } from '#ctl/shell/tools/inputs.ts';
 import { writeWhole } from '#ctl/shell/tools/whole-file.ts';
@@ -15,6 +15,7 @@ const LONG = {
   'human-numeric-sort': 'h',
   'version-sort': 'V',
   reverse: 'r',
+  check: 'c',
   unique: 'u',
   stable: 's',
   key: 'k',
@@ -25,7 +26,7 @@ const LONG = {
 type Order = (a: string, b: string) => number;
 
 export const sort: ShellCommand = function* (frame, args) {
-  const { flags, all, rest } = readOptions(args, 'nrufk:t:VhbgMszcCo:', LONG);
+  const { flags, all, rest } = knownOptions('sort', args, 'nrufk:t:VhbgszcCo:', LONG);
   const orders = (flags.has('k') ? all('k') : [undefined]).map((key) => orderOf(key, flags));
   const byKeys: Order = (a, b) => orders.reduce((found, order) => found || order(a, b), 0);
   // Lines with equal keys go by their whole text.
