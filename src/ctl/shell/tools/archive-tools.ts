@@ -4,7 +4,7 @@ import { isGzip } from '#files/is-gzip.ts';
 import { gzipSync } from 'fflate';
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
 import { resolvePath, type FileAnswer, type PlainFileRequest } from '#ctl/file-request.ts';
-import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
+import { knownOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { complain, type Frame, print } from '#ctl/shell/frame.ts';
 import { sentence } from '#ctl/shell/words/file-words.ts';
 import { readAll } from '#ctl/shell/streams.ts';
@@ -13,6 +13,7 @@ import { unpack } from '#files/unpack.ts';
 import { bytesOfText, concatBytes, EMPTY_BYTES, textOfBytes, type Bytes } from '#kernel/bytes.ts';
 import { writeWhole } from '#ctl/shell/tools/whole-file.ts';
 import { matchesPattern } from '#ctl/shell/words/pattern.ts';
+import { changedAt, setTime } from '#ctl/shell/tools/file-tools.ts';
 
 const NOTHING_TO_UNPACK = 'nothing to unpack: etcd, etcdctl and etcdutl are here already';
 const BLOCK = 512;
@@ -32,11 +33,13 @@ function unpacked(tool: string, name: string, data: Bytes): Bytes {
 
 /** `gzip`, `gunzip` and `zcat`: a file takes the place of the other, unless `-c` or `-k` says otherwise. */
 const gzip: ShellCommand = function* (frame, args, tool) {
-  const { flags, rest } = readOptions(args, 'dckfnqvt123456789', {
+  const { flags, rest } = knownOptions(tool, args, 'dckfnqvt123456789', {
     decompress: 'd',
     stdout: 'c',
     'to-stdout': 'c',
     keep: 'k',
+    test: 't',
+    quiet: 'q',
     force: 'f',
     best: '9',
     fast: '1',
@@ -58,7 +61,7 @@ const gzip: ShellCommand = function* (frame, args, tool) {
           ? `${name}: ${sentence(answer.message)}`
           : `${name} is a directory -- ignored`;
       yield* complain(frame, `${tool}: ${why}\n`);
-      if (!isUnpacking) code = 1;
+      if (!isUnpacking || flags.has('t')) code = 1;
       continue;
     }
     const data = change(name, answer.data);
@@ -68,7 +71,9 @@ const gzip: ShellCommand = function* (frame, args, tool) {
       continue;
     }
     if (isUnpacking && !name.endsWith('.gz')) throw new CommandProblem(`${tool}: ${name}: unknown suffix -- ignored`, 2);
-    yield* writeWhole(frame, tool, isUnpacking ? path.slice(0, -3) : `${path}.gz`, data);
+    const made = isUnpacking ? path.slice(0, -3) : `${path}.gz`;
+    yield* writeWhole(frame, tool, made, data);
+    yield* setTime(frame, made, yield* changedAt(frame, path));
     if (!flags.has('k')) yield* ask(frame, { type: 'remove', path, recursive: false });
   }
   return code;
@@ -167,7 +172,7 @@ const tar: ShellCommand = function* (frame, args) {
     all: each,
     rest,
     unknown,
-  } = readOptions([/^[A-Za-z]+$/.test(first) ? `-${first}` : first, ...others], 'cxtzvopjkPRf:C:S:X:', LONG);
+  } = knownOptions('tar', [/^[A-Za-z]+$/.test(first) ? `-${first}` : first, ...others], 'cxtzvopjkPRf:C:S:X:', LONG);
   if (unknown !== undefined) throw new CommandProblem(`tar: option -${unknown} is not supported here`, 2);
   const folder = resolvePath(flags.get('C') ?? '.', frame.state.cwd);
   const file = flags.get('f') ?? '-';

@@ -1,6 +1,6 @@
 /** `du` and `df`: the room that files take, in blocks. */
 
-import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
+import { knownOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { print, type Frame } from '#ctl/shell/frame.ts';
 import type { Task } from '#ctl/shell/task.ts';
 import { walk } from '#ctl/shell/tools/file-tools.ts';
@@ -22,7 +22,7 @@ function sizeText(bytes: number, flags: ReadonlyMap<string, string>): string {
 }
 
 const du: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'shabckmB:d:', { bytes: 'b', 'human-readable': 'h' });
+  const { flags, rest } = knownOptions('du', args, 'shbckmB:', { bytes: 'b', summarize: 's', 'human-readable': 'h' });
   let total = 0;
   for (const root of rest.length === 0 ? ['.'] : rest) {
     const bytes = yield* bytesBelow(frame, root, flags.has('b') ? 1 : BLOCK_BYTES);
@@ -34,7 +34,7 @@ const du: ShellCommand = function* (frame, args) {
 };
 
 const df: ShellCommand = function* (frame, args) {
-  const { flags } = readOptions(args, 'hkmPB:o:', { output: 'o', 'block-size': 'B' });
+  const { flags } = knownOptions('df', args, 'hkmPB:o:', { output: 'o', 'block-size': 'B' });
   const used = yield* bytesBelow(frame, '/', BLOCK_BYTES);
   const columns = new Map([
     ['source', ['Filesystem', '/dev/sda1']],

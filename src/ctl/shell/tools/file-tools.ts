@@ -2,13 +2,14 @@
 
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
 import { fileFailure, resolvePath, type FileAnswer, type PlainFileRequest, type FolderEntry } from '#ctl/file-request.ts';
-import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
+import { knownOptions, readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { sentence } from '#ctl/shell/words/file-words.ts';
 import { complain, type Frame, print } from '#ctl/shell/frame.ts';
 import type { Task } from '#ctl/shell/task.ts';
 import { EMPTY_BYTES } from '#kernel/bytes.ts';
 import { calendar, formatDate } from '#ctl/text/dates.ts';
 import { scaled } from '#ctl/shell/tools/size-tools.ts';
+import { dateOf } from '#ctl/text/date-words.ts';
 
 /** An empty name is no file: `rm -rf "$unset"` must not mean the present folder. */
 const full = <W>(frame: Frame<W>, name: string): string => (name === '' ? '' : resolvePath(name, frame.state.cwd));
@@ -42,7 +43,13 @@ const ls: ShellCommand = function* (frame, args) {
       yield* complain(frame, `ls: cannot access '${name}': ${why}\n`);
       code = 2;
     } else if (answer.folder && !flags.has('d')) folders.push({ name, entries: inOrder(answer.entries.filter((e) => !isHidden(e))) });
-    else files.push({ ...(answer.folder ? { folder: true, bytes: 0 } : (answer.entries[0] ?? { folder: false, bytes: 0 })), name });
+    else
+      files.push({
+        ...(answer.folder
+          ? { ...(yield* entryOf(frame, name)), folder: true, bytes: 0 }
+          : (answer.entries[0] ?? { folder: false, bytes: 0 })),
+        name,
+      });
   }
   yield* print(frame, textOf(inOrder(files), false));
   for (const [i, { name, entries }] of folders.entries()) {
@@ -62,8 +69,8 @@ function* again<W>(frame: Frame<W>, args: readonly string[], name: string): Task
 function longList<W>(frame: Frame<W>, entries: readonly FolderEntry[], total: boolean, isScaled: boolean): string {
   const size = ({ bytes }: FolderEntry): string => (isScaled ? scaled(bytes, 'iec') : String(bytes));
   const { host } = frame.state.shared;
-  const date = ({ changedAt = 0 }: FolderEntry): string => {
-    const when = calendar(host.epochMillis() + Math.floor(changedAt / 1000));
+  const date = (entry: FolderEntry): string => {
+    const when = calendar(host.epochMillis() + Math.floor((entry.changedAt ?? 0) / 1000));
     return `${when.monthName} ${String(when.day).padStart(2)} ${when.hour}:${when.minute}`;
   };
   const width = Math.max(1, ...entries.map((e) => size(e).length));
@@ -92,7 +99,7 @@ function* each<W>(
 }
 
 const rm: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'rRfivd', { recursive: 'r', force: 'f' });
+  const { flags, rest } = knownOptions('rm', args, 'rRfivd', { recursive: 'r', force: 'f', verbose: 'v', 'preserve-root': 'i' });
   if (rest.length === 0 && !flags.has('f')) throw new CommandProblem('rm: missing operand');
   const recursive = flags.has('r') || flags.has('R');
   let code = 0;
@@ -127,8 +134,9 @@ const rmdir: ShellCommand = (frame, args) =>
   );
 
 const mkdir: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'pvm:', { parents: 'p' });
+  const { flags, rest } = knownOptions('mkdir', args, 'pvm:', { parents: 'p', verbose: 'v', mode: 'm' });
   if (rest.length === 0) throw new CommandProblem('mkdir: missing operand');
+  if (flags.has('v')) return yield* makeAloud(frame, rest, flags.has('p'));
   return yield* each(
     frame,
     rest,
@@ -137,15 +145,69 @@ const mkdir: ShellCommand = function* (frame, args) {
   );
 };
 
+/** `mkdir -v` names each folder that it makes. */
+function* makeAloud<W>(frame: Frame<W>, names: readonly string[], parents: boolean): Task<number, W> {
+  const stepsTo = (name: string): readonly string[] => Array.from(name.matchAll(/[^/]+/g), (part) => name.slice(0, part.index) + part[0]);
+  let code = 0;
+  for (const name of parents ? names.flatMap(stepsTo) : names) {
+    if (parents && (yield* entryOf(frame, name))?.folder === true) continue;
+    if ((yield* mkdir(frame, ['--', name], 'mkdir')) === 0) yield* print(frame, `mkdir: created directory '${name}'\n`);
+    else code = 1;
+  }
+  return code;
+}
+
+/** What the folder above says of a name: only there a folder has a time. */
+function* entryOf<W>(frame: Frame<W>, name: string): Task<FolderEntry | undefined, W> {
+  const path = full(frame, name);
+  const above = yield* ask(frame, { type: 'list', path: resolvePath('..', path) });
+  return above.type === 'names' ? above.entries.find((entry) => entry.name === lastName(path)) : undefined;
+}
+
+/** Virtual µs of a date in words. @throws CommandProblem */
+export function timeOf<W>(frame: Frame<W>, tool: string, text: string): number {
+  const { host } = frame.state.shared;
+  const millis = dateOf(text, host.epochMillis() + Math.floor(host.now() / 1000));
+  if (millis === undefined) throw new CommandProblem(`${tool}: invalid date '${text}' (write '2024-01-31 12:00' or '7 days ago')`);
+  return (millis - host.epochMillis()) * 1000;
+}
+
+/** Gives a time to a folder, or to a file that was just written. */
+export function* setTime<W>(frame: Frame<W>, name: string, at: number): Task<void, W> {
+  const entry = yield* entryOf(frame, name);
+  if (entry !== undefined) frame.state.shared.dates.set(full(frame, name), at, entry.folder ? undefined : entry.changedAt);
+}
+
+/** @throws CommandProblem if there is no such file */
+export function* changedAt<W>(frame: Frame<W>, name: string): Task<number, W> {
+  return (yield* walk(frame, name))[0]?.entry.changedAt ?? 0;
+}
+
 const touch: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'amct:d:');
-  if (flags.has('t') || flags.has('d')) yield* complain(frame, 'touch: a file gets the present time here: `sleep` makes it older\n');
-  return yield* each(
-    frame,
-    rest,
-    (path) => ({ type: 'write', path, data: EMPTY_BYTES, append: true }),
-    (n) => `touch: cannot touch '${n}'`,
-  );
+  const { flags, rest } = knownOptions('touch', args, 'amct:d:r:', { date: 'd', reference: 'r', 'no-create': 'c' });
+  const text =
+    flags.get('d') ??
+    flags
+      .get('t')
+      ?.replace(/^(\d{8})(\d\d)(\d\d)/, '$1 $2:$3')
+      .replace('.', ':');
+  const other = flags.get('r');
+  const at = text !== undefined ? timeOf(frame, 'touch', text) : other === undefined ? undefined : yield* changedAt(frame, other);
+  let code = 0;
+  for (const name of rest) {
+    const entry = yield* entryOf(frame, name);
+    if (entry === undefined && flags.has('c')) continue;
+    const isFolder = entry?.folder === true;
+    if (!isFolder)
+      code |= yield* each(
+        frame,
+        [name],
+        (path) => ({ type: 'write', path, data: EMPTY_BYTES, append: true }),
+        (n) => `touch: cannot touch '${n}'`,
+      );
+    if (isFolder || at !== undefined) yield* setTime(frame, name, at ?? frame.state.shared.host.now());
+  }
+  return code;
 };
 
 const lastName = (name: string): string => name.replace(/\/+$/, '').replace(/.*\//, '');
@@ -167,7 +229,19 @@ function* operands<W>(
   args: readonly string[],
   letters: string,
 ): Task<{ readonly from: readonly string[]; readonly to: string; readonly flags: ReadonlyMap<string, string> }, W> {
-  const { flags, all, rest: names } = readOptions(args, `${letters}t:`, { recursive: 'r', archive: 'a', 'target-directory': 't' });
+  const {
+    flags,
+    all,
+    rest: names,
+  } = knownOptions(tool, args, `${letters}t:`, {
+    recursive: 'r',
+    archive: 'a',
+    force: 'f',
+    verbose: 'v',
+    preserve: 'p',
+    'no-clobber': 'n',
+    'target-directory': 't',
+  });
   const rest = [...names, ...all('t')];
   const to = rest.at(-1);
   if (to === undefined) throw new CommandProblem(`${tool}: missing file operand`);
@@ -200,13 +274,15 @@ function* copy<W>(frame: Frame<W>, from: string, to: string, recursive: boolean,
 }
 
 const cp: ShellCommand = function* (frame, args) {
-  const { from, to, flags } = yield* operands(frame, 'cp', args, 'rRapfvin');
+  const { from, to, flags } = yield* operands(frame, 'cp', args, 'rRapfvinL');
   const recursive = flags.has('r') || flags.has('R') || flags.has('a');
   let code = 0;
   for (const name of from) {
     const path = yield* target(frame, name, to);
     if (flags.has('n') && (yield* ask(frame, { type: 'list', path })).type === 'names') continue;
     code = Math.max(code, yield* copy(frame, full(frame, name), path, recursive, name));
+    if (code === 0 && (flags.has('p') || flags.has('a')))
+      for (const old of yield* walk(frame, name)) yield* setTime(frame, `${path}/${old.name.slice(name.length)}`, old.entry.changedAt ?? 0);
     if (flags.has('v') && code === 0) yield* print(frame, arrow(frame, name, to, path));
   }
   return code;
@@ -237,14 +313,14 @@ export function* walk<W>(frame: Frame<W>, name: string): Task<readonly { readonl
   const answer = yield* ask(frame, { type: 'list', path: full(frame, name) });
   if (answer.type !== 'names')
     throw new CommandProblem(`'${name}': ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`);
-  const own = answer.folder ? { bytes: 0 } : (answer.entries[0] ?? { bytes: 0 });
+  const own = answer.folder ? { ...(yield* entryOf(frame, name)), bytes: 0 } : (answer.entries[0] ?? { bytes: 0 });
   const out = [{ name, entry: { ...own, name: name.slice(name.lastIndexOf('/') + 1), folder: answer.folder } }];
   if (answer.folder) for (const entry of answer.entries) out.push(...(yield* walk(frame, `${name.replace(/\/$/, '')}/${entry.name}`)));
   return out;
 }
 
 const stat: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'c:f:p:', { format: 'c', printf: 'p' });
+  const { flags, rest } = knownOptions('stat', args, 'Lc:f:p:', { format: 'c', printf: 'p' });
   const form = flags.get('c') ?? flags.get('f') ?? flags.get('p')?.replaceAll('\\n', '\n');
   const { host } = frame.state.shared;
   for (const name of rest)
@@ -276,7 +352,7 @@ const stat: ShellCommand = function* (frame, args) {
 
 /** `mktemp`: the next name that is free. */
 const mktemp: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 'dqup:tS:', { suffix: 'S', directory: 'd', tmpdir: 'p' });
+  const { flags, rest } = knownOptions('mktemp', args, 'dqup:tS:', { suffix: 'S', directory: 'd', tmpdir: 'p' });
   const [template = 'tmp.XXXXXXXXXX'] = rest;
   const marks = /X{3,}(?=[^X]*$)/.exec(template)?.[0];
   if (marks === undefined) throw new CommandProblem(`mktemp: too few X's in template '${template}'`);

@@ -9,9 +9,10 @@ import type { ShellCommand } from '#ctl/shell/commands/command.ts';
 import { print, type Frame } from '#ctl/shell/frame.ts';
 import { matchesPattern } from '#ctl/shell/words/pattern.ts';
 import type { Task } from '#ctl/shell/task.ts';
-import { walk } from '#ctl/shell/tools/file-tools.ts';
+import { walk, changedAt, timeOf } from '#ctl/shell/tools/file-tools.ts';
 import { unescape } from '#ctl/shell/tools/format.ts';
 import { textOfBytes } from '#kernel/bytes.ts';
+import { formatDate } from '#ctl/text/dates.ts';
 
 interface Found {
   readonly name: string;
@@ -47,16 +48,19 @@ function testOf(option: string, text: string, now: number): Test | undefined {
     case '-ipath':
       return (found) => name(found.name)(found);
     case '-type':
-      return ({ entry }) => (text === 'd') === entry.folder;
+      return ({ entry }) => text.includes(entry.folder ? 'd' : 'f');
     case '-maxdepth':
       return ({ depth }) => depth <= Number(text);
     case '-mindepth':
       return ({ depth }) => depth >= Number(text);
     case '-mtime':
+    case '-ctime':
     case '-mmin': {
       const holds = counted(option, text);
+      // GNU counts a minute that has begun, and a day that is over.
+      const begun = option === '-mmin' && !text.startsWith('-') ? 1 : 0;
       const span = option === '-mmin' ? 60_000_000 : 86_400_000_000;
-      return ({ entry }) => holds(Math.floor((now - (entry.changedAt ?? 0)) / span));
+      return ({ entry }) => holds(Math.floor((now - (entry.changedAt ?? 0)) / span) + begun);
     }
     case '-size': {
       const unit = SIZES[/[a-zA-Z]$/.exec(text)?.[0] ?? 'b'];
@@ -76,6 +80,7 @@ type Expression =
   | { readonly type: 'not'; readonly of: Expression }
   | { readonly type: 'print'; readonly form: string }
   | { readonly type: 'delete' }
+  | { readonly type: '-newer' | '-newermt'; readonly than: string }
   | { readonly type: 'exec'; readonly argv: readonly string[] };
 
 const PRINT: Expression = { type: 'print', form: '%p\n' };
@@ -91,6 +96,8 @@ class Reader {
   readonly #words: string[];
   readonly #now: number;
   #acts = false;
+  /** `-quit` was reached. */
+  hasQuit = false;
 
   constructor(words: readonly string[], now: number) {
     this.#words = [...words];
@@ -122,10 +129,12 @@ class Reader {
     if (word === '!' || word === '-not') return { type: 'not', of: this.#one() };
     if (word === '-a' || word === '-and' || word === '-depth') return ALWAYS;
     if (word === '-empty') return { type: 'test', test: ({ isEmpty }) => isEmpty };
+    if (word === '-quit') return { type: 'test', test: () => !(this.hasQuit = true) };
     if (word === '-print') return PRINT;
     if (word === '-print0') return { type: 'print', form: '%p\0' };
     if (word === '-printf') return { type: 'print', form: textOfBytes(unescape(this.#words.shift() ?? '')) };
     if (word === '-delete') return { type: 'delete' };
+    if (word === '-newer' || word === '-newermt') return { type: word, than: this.#words.shift() ?? '' };
     if (word === '-exec') return this.#exec();
     if (word === '(') {
       const inner = this.#either();
@@ -155,6 +164,7 @@ function printed(form: string, { name, entry }: Found, epochMillis: number): str
   const seconds = `${(epochMillis / 1000 + (entry.changedAt ?? 0) / 1e6).toFixed(6)}0000`;
   const values: Readonly<Record<string, string>> = { '%p': name, '%f': entry.name, '%s': String(entry.bytes), '%T@': seconds, '%%': '%' };
   return form.replace(/%T?./g, (code) => {
+    if (/%T[YmdHMF]/.test(code)) return formatDate(Number(seconds) * 1000, 0, code.replace('T', ''));
     const value = values[code];
     if (value === undefined) throw new CommandProblem(`find: ${code} is not supported here (%p, %f, %s and %T@ are)`);
     return value;
@@ -166,6 +176,10 @@ function* holdsFor<W>(frame: Frame<W>, expression: Expression, found: Found): Ta
   switch (expression.type) {
     case 'test':
       return expression.test(found);
+    case '-newer':
+      return (found.entry.changedAt ?? 0) > (yield* changedAt(frame, expression.than));
+    case '-newermt':
+      return (found.entry.changedAt ?? 0) > timeOf(frame, 'find', expression.than);
     case 'not':
       return !(yield* holdsFor(frame, expression.of, found));
     case 'and':
@@ -211,7 +225,7 @@ export const find: ShellCommand = function* (frame, args) {
     }));
     // What is in a folder goes before it.
     for (const found of args.includes('-delete') ? all.toReversed() : all)
-      if (reader.limits.every((test) => test(found))) yield* holdsFor(frame, expression, found);
+      if (!reader.hasQuit && reader.limits.every((test) => test(found))) yield* holdsFor(frame, expression, found);
   }
   let code = 0;
   for (const { argv, names } of reader.batches)

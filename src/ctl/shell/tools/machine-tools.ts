@@ -3,16 +3,17 @@
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
-import { readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
+import { knownOptions, readOptions, type ShellCommand } from '#ctl/shell/commands/command.ts';
 import { isListening } from '#ctl/shell/special-files.ts';
 import { complain, print } from '#ctl/shell/frame.ts';
 import { readAll } from '#ctl/shell/streams.ts';
-import { daysUntil, formatDate, MONTHS } from '#ctl/text/dates.ts';
+import { formatDate } from '#ctl/text/dates.ts';
 import { openInputs, readLines } from '#ctl/shell/tools/inputs.ts';
 import { spanMicros } from '#ctl/shell/tools/span.ts';
-import { civilDate } from '#kernel/calendar.ts';
+import { dateOf } from '#ctl/text/date-words.ts';
 import { toHex, type Bytes } from '#kernel/bytes.ts';
 import { walk } from '#ctl/shell/tools/file-tools.ts';
+import { variable } from '#ctl/shell/state.ts';
 
 const sleep: ShellCommand = function* (frame, args) {
   if (args.length === 0) throw new CommandProblem('sleep: missing operand');
@@ -29,65 +30,25 @@ const sleep: ShellCommand = function* (frame, args) {
   return 0;
 };
 
-const SPANS: Readonly<Record<string, number>> = { sec: 1, second: 1, min: 60, minute: 60, hour: 3600, day: 86_400, week: 604_800 };
-
-/** The same day and time of another month; a day that it lacks is one of the next. */
-function monthsLater(millis: number, months: number): number {
-  const DAY = 86_400_000;
-  const { year, month, day } = civilDate(Math.floor(millis / DAY));
-  const count = year * 12 + month - 1 + months;
-  const first = daysUntil(Math.floor(count / 12), (((count % 12) + 12) % 12) + 1, 1);
-  return (first + day - 1) * DAY + (((millis % DAY) + DAY) % DAY);
-}
-
-/** `@SECONDS`, `2024-01-31 12:00`, `now`, `yesterday`, `7 days ago`, `-1 hour`: Unix milliseconds. */
-function dateOf(given: string, now: number): number | undefined {
-  // As openssl and date write it: `Jan  5 10:00:00 2025 GMT`.
-  const text = given.replace(
-    /^(?:\w{3} )?(\w{3}) +(\d+) ([\d:]+) (?:UTC )?(\d{4})(?: GMT)?/,
-    (all, name: string, day: string, time: string, year: string) => {
-      const month = MONTHS.findIndex((one) => one.startsWith(name)) + 1;
-      return month === 0 ? all : `${year}-${String(month).padStart(2, '0')}-${day.padStart(2, '0')} ${time}`;
-    },
-  );
-  if (/^@-?\d{1,11}$/.test(text)) return Number(text.slice(1)) * 1000;
-  const [whole = '', year, month, day, hour = '0', minute = '0', second = '0'] =
-    /^\s*(\d{4})-?(\d\d)-?(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.\d+)?)?)?(?:Z| ?UTC| ?\+00:?00)?(?=\s|$)/.exec(text) ?? [];
-  const seconds = daysUntil(Number(year), Number(month), Number(day)) * 86_400 + Number(hour) * 3600 + Number(minute) * 60 + Number(second);
-  let millis = whole === '' ? now : seconds * 1000;
-  const rest = text
-    .slice(whole.length)
-    .toLowerCase()
-    .replace(/\b(now|today)\b/g, '')
-    .replace(/\byesterday\b/g, '1 day ago')
-    .replace(/\btomorrow\b/g, '1 day')
-    .replace(/([-+]?)\s*(\d+)\s*([a-z]+?)s?\b(\s+ago\b)?/g, (all, sign: string, count: string, unit: string, ago: string | undefined) => {
-      const times = Number(count) * ((sign === '-') === (ago === undefined) ? -1 : 1);
-      const span = Object.hasOwn(SPANS, unit) ? SPANS[unit] : undefined;
-      if (span !== undefined) millis += times * span * 1000;
-      else if (unit === 'month' || unit === 'year') millis = monthsLater(millis, times * (unit === 'year' ? 12 : 1));
-      else return all;
-      return '';
-    });
-  return rest.trim() === '' ? millis : undefined;
-}
-
 const DATE_FORMS: readonly (readonly [flag: RegExp, format: string])[] = [
-  [/^(?:-I|--iso.*=)s/, '%FT%T+00:00'],
-  [/^(?:-I|--iso.*=)m/, '%FT%R+00:00'],
+  [/^(?:-u?I|--iso.*=)s/, '%FT%T+00:00'],
+  [/^(?:-u?I|--iso.*=)m/, '%FT%R+00:00'],
   [/^--rfc-3339=s/, '%F %T+00:00'],
   [/^--rfc-3339=n/, '%F %T.%N+00:00'],
-  [/^(?:-I|--iso|--rfc-3339)/, '%F'],
+  [/^(?:-u?I|--iso|--rfc-3339)/, '%F'],
   [/^-u?R/, '%a, %d %b %Y %T %z'],
 ];
 
 const date: ShellCommand = function* (frame, args) {
   const { host } = frame.state.shared;
-  const { flags, rest } = readOptions(
-    args.filter((arg) => !arg.startsWith('-I')),
+  const { flags, rest } = knownOptions(
+    'date',
+    args.filter((arg) => !/^-(?:u?I|-iso|-rfc-3339)/.test(arg)),
     'uRd:s:r:',
-    { date: 'd', set: 's', reference: 'r' },
+    { date: 'd', set: 's', reference: 'r', utc: 'u', universal: 'u' },
   );
+  if (!flags.has('u') && !/^(?:Etc\/)?(?:UTC|GMT)?0?$/.test(variable(frame.state, 'TZ') ?? ''))
+    yield* complain(frame, 'date: there are no time zones here, this is UTC: add hours as in -d "+8 hours"\n');
   const format = rest.find((a) => a.startsWith('+'))?.slice(1) ?? DATE_FORMS.find(([flag]) => args.some((arg) => flag.test(arg)))?.[1];
   const wanted = flags.get('d') ?? flags.get('s');
   const file = flags.get('r');
@@ -109,7 +70,9 @@ const sum = (hash: (data: Bytes) => Bytes): ShellCommand =>
       for (const { name, pipe } of inputs) yield* print(frame, `${toHex(hash(yield* readAll(pipe)))}  ${name}\n`);
       return code;
     }
-    for (const line of yield* readLines(inputs)) {
+    const lines = yield* readLines(inputs);
+    if (lines.length === 0 && missing === 0) throw new CommandProblem(`${tool}: no properly formatted checksum lines found`);
+    for (const line of lines) {
       const [wanted = '', name = ''] = line.split(/\s+\*?(.*)/s);
       const opened = yield* openInputs(frame, tool, [name]);
       const [input] = opened.inputs;
@@ -143,15 +106,18 @@ const nc: ShellCommand = function* (frame, args, name) {
 };
 
 const basename: ShellCommand = function* (frame, args) {
-  const { flags, rest } = readOptions(args, 's:', { suffix: 's' });
-  const [path = '', suffix = flags.get('s') ?? ''] = rest;
-  const name = path.replace(/\/+$/, '').replace(/.*\//, '');
-  yield* print(frame, `${suffix !== '' && name !== suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`);
+  const { flags, rest } = knownOptions('basename', args, 'as:', { suffix: 's' });
+  const isMany = flags.size > 0;
+  const suffix = (isMany ? flags.get('s') : rest[1]) ?? '';
+  for (const path of isMany ? rest : [rest[0] ?? '']) {
+    const name = path.replace(/\/+$/, '').replace(/.*\//, '');
+    yield* print(frame, `${suffix !== '' && name !== suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`);
+  }
   return 0;
 };
 
 const dirname: ShellCommand = function* (frame, args) {
-  const [path = ''] = readOptions(args, '').rest;
+  const [path = ''] = knownOptions('dirname', args, '').rest;
   const cut = path.replace(/\/+$/, '').lastIndexOf('/');
   yield* print(frame, `${cut < 0 ? '.' : path.slice(0, Math.max(1, cut))}\n`);
   return 0;
