@@ -153,3 +153,23 @@ describe('a command in a container is the command itself', () => {
     ['crictl exec -ti $(crictl ps 2>/dev/null | grep etcd | cut -d" " -f1) etcdctl get c --print-value-only', '1\n'],
   ])('%s', prints);
 });
+
+describe('what would give a wrong result is refused, with what to type instead', () => {
+  it.each([
+    ['echo a | uniq -w1', '-c -d -u -i'],
+    ['touch -d soon f', '7 days ago'],
+    ['(shopt -s extglob; echo ${x##+( )})', 'sed -E'],
+    ['shopt -s globstar', 'use find'],
+    ['trap : DEBUG', 'set -x'],
+    ['declare -l x=A', '${name,,}'],
+    ['kill $$', 'use exit'],
+    [`awk 'BEGIN { print system("false") }'`, 'while read'],
+    [`awk 'BEGIN { "date" | getline d }'`, 'use -v'],
+    [`jq -n '"a" | match("a")?'`, 'capture'],
+  ])('%s', (line, instead) => {
+    const { stdout, stderr, code } = lab.line(line);
+    expect(stdout).toBe('');
+    expect(stderr).toContain(instead);
+    expect(code).not.toBe(0);
+  });
+});
