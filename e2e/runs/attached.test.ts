@@ -94,12 +94,17 @@ for (const release of ETCD_RELEASES)
       await expect(page.getByRole('status').first()).toHaveText(before);
     });
 
-    test('its keys become the beginning of a cluster in the tab', async ({ page }) => {
+    test('its keys become the beginning of a cluster in the tab, which has client ports', async ({ page }) => {
       await put('copied', 'from a real cluster');
       await page.goto(address);
       await page.getByRole('textbox', { name: /begin with/ }).fill('cop');
       await page.getByRole('button', { name: 'Take a copy' }).click();
-      await expect(page).toHaveURL(/\/$/);
+      await expect(page).toHaveURL(/\/\?clients=\w+&client-port=\d+$/);
+      const range = `http://127.0.0.1:${new URL(page.url()).searchParams.get('client-port')}/v3/kv/range`;
+      await expect(async () => {
+        const response = await fetch(range, { method: 'POST', body: JSON.stringify({ key: btoa('copied') }) });
+        expect(await response.text()).toContain(btoa('from a real cluster'));
+      }).toPass();
       await page.getByRole('button', { name: 'Details' }).click();
       await page.getByRole('tab', { name: 'Data' }).click();
       await page.getByLabel('Pace').selectOption('10');

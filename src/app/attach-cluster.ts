@@ -11,7 +11,7 @@ export async function attachCluster(secret: string, query: AttachQuery): Promise
     const response = await fetch(`.${ATTACH_PATH}?secret=${encodeURIComponent(secret)}`, { method: 'POST', body: JSON.stringify(query) });
     if (!response.ok) return { type: 'error', problem: 'lost', detail: await response.text() };
     const answer = (await response.json()) as AttachAnswer; // the server is of the same build
-    if (answer.type === 'ok') location.assign(`?attached=${answer.secret}`);
+    if (answer.type === 'ok') location.assign(`${location.search}&attached=${answer.secret}`);
     return answer;
   } catch (error) {
     return { type: 'error', problem: 'lost', detail: error instanceof Error ? error.message : String(error) };

@@ -132,10 +132,13 @@ function pageOf(playground: Playground, ask: AskCluster) {
 
 /** The page that `etcd-playground` gives for a cluster: it asks that server alone. */
 export function showAttached(element: HTMLElement, secret: string): void {
+  // The rest of the address gives a copy its client ports.
+  const home = new URL(location.href);
+  home.searchParams.delete('attached');
   openRealPage(element).show(async (query) => {
     const response = await fetch(`.${ATTACHED_PATH}?secret=${encodeURIComponent(secret)}`, { method: 'POST', body: textWithBytes(query) });
     const text = await response.text();
     if (!response.ok) throw new Error(text);
     return readWithBytes(text);
-  }, location.pathname);
+  }, home.pathname + home.search);
 }

@@ -29,10 +29,9 @@ export function beginWithCopy({ store, actions }: Playground): void {
     // A browser that keeps nothing has brought nothing.
   }
   if (text === null) return;
-  const file = new File([text], NAME);
   const leave = store.subscribe(({ phase }) => {
     if (phase !== 'ready') return;
     leave();
-    actions.openFile(file);
+    actions.openCopy(NAME, text);
   });
 }

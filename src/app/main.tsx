@@ -66,7 +66,9 @@ function main(): void {
     return;
   }
   const secret = parameters.get('clients');
+  const clientPort = Number(parameters.get('client-port')) || undefined;
   const playground = createPlayground({
+    clientPort,
     conductor: engine.conductor,
     storage: localPreferences(),
     languages: navigator.languages,
@@ -107,8 +109,7 @@ function main(): void {
   // Another link was put into the address of this page.
   window.addEventListener('hashchange', () => window.location.reload());
   followLessonAddress(playground);
-  const hasClients =
-    secret === null ? () => false : carryClients(engine.conductor, secret, Number(parameters.get('client-port')) || undefined);
+  const hasClients = secret === null ? () => false : carryClients(engine.conductor, secret, clientPort);
   const update = (): void => playground.actions.setUpdateReady(true);
   // The script that keeps the site may have found it before this one ran.
   if (document.documentElement.dataset['update'] === 'ready') update();

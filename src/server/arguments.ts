@@ -114,7 +114,6 @@ export function readArguments(args: readonly string[]): Arguments {
       const attach = values.attach === undefined ? undefined : endpointsOf(values.attach);
       if (attach !== undefined && !LOCAL.includes(host))
         throw new UsageError('--attach shows a real cluster to this machine alone: leave out --host');
-      if (attach !== undefined && clientPort !== undefined) throw new UsageError('--client-port is nothing for --attach');
       const accessFlag = Object.keys(ACCESS).find((name) => Object.hasOwn(values, name));
       if (attach === undefined && accessFlag !== undefined) throw new UsageError(`--${accessFlag} needs --attach`);
       if ((values.cert === undefined) !== (values.key === undefined)) throw new UsageError('--cert and --key need each other');
@@ -161,7 +160,7 @@ export const USAGE = `Usage:
       serves the playground on this machine and opens it in the browser; while it is open,
       its cluster serves etcdctl and programs of your own at 127.0.0.1:2379, 2479, 2579, …
 
-  etcd-playground --attach ENDPOINTS [--write]
+  etcd-playground --attach ENDPOINTS [--write] [--client-port N]
       shows a real cluster in the same way: its members, leader, indexes, sizes and keys; read only without --write;
       ENDPOINTS as for etcdctl: http://127.0.0.1:2379,http://127.0.0.1:2479
 

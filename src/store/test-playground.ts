@@ -102,6 +102,7 @@ export function testPlayground({
   const answers: Partial<Mutable<Conductor>> = {
     complete: async () => ({ from: 0, words: [] }),
     cleanPaste: async (text) => [text],
+    openCopy: async () => undefined,
     openRun: async () => ({ type: 'ok' }),
   };
   // Every other call is only noted.

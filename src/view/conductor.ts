@@ -15,7 +15,7 @@ import type { Frame, LogCell, Pace } from '#view/frame.ts';
 import type { History, HistoryQuery } from '#view/history.ts';
 import type { LessonHead, LessonSheet, LessonView, OpenLessonAnswer } from '#view/lesson.ts';
 import type { TakeoverView } from '#view/takeover.ts';
-import type { OpenFileAnswer, OpenRunAnswer, SharedRun, ViewOptions } from '#view/shared-run.ts';
+import type { OpenFileAnswer, OpenRunAnswer, SharedRun, Unopened, ViewOptions } from '#view/shared-run.ts';
 
 /** Options of a new run; undefined keeps the default. Times in µs. */
 export interface NewRunOptions {
@@ -229,6 +229,11 @@ export interface RunControls {
    * @param toEnd its end can be looked at before time has come there
    */
   openFile(name: string, file: Uint8Array, terminal: string, toEnd?: boolean): Promise<OpenFileAnswer>;
+  /**
+   * Begins a cluster with keys of a real one, and plays it until they are all there.
+   * @param text the scenario that puts them @param clientPort of its first member; undefined: the usual one
+   */
+  openCopy(text: string, clientPort?: number): Promise<Unopened | undefined>;
   /**
    * Opens a run from the text of a file, or from a link (or its fragment). What is wrong with it is told, and the
    * present run goes on.

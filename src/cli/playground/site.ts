@@ -116,14 +116,14 @@ export async function runSite(given: SiteArguments, { openFiles, loopback, port 
   }
   if (wanted !== 0 && site.port !== wanted) console.log(`Port ${wanted} is taken; ${site.port} is the next free one.`);
   const [plain = '', ...others] = addressesOf(given.host, site.port, loopback);
+  // A copy of a real cluster keeps off the usual ports: that cluster may have them, and its clients dial them.
+  const wantedClientPort = given.clientPort ?? (given.attach === undefined ? undefined : 0);
+  const clientPort = wantedClientPort === 0 ? await freeClientPort(MEMBERS_MAX) : wantedClientPort;
+  const query = Object.entries({ attached: secret, clients: connection.secret, 'client-port': clientPort })
+    .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`))
+    .join('&');
   // Only a page on this machine has the client ports.
-  const clientPort = given.clientPort === 0 ? await freeClientPort(MEMBERS_MAX) : given.clientPort;
-  const address =
-    secret !== undefined
-      ? `${plain}?attached=${secret}`
-      : LOCAL.test(plain)
-        ? `${plain}?clients=${connection.secret}${clientPort === undefined ? '' : `&client-port=${clientPort}`}`
-        : plain;
+  const address = LOCAL.test(plain) ? `${plain}?${query}` : plain;
   const done = stopped();
   console.log(
     [

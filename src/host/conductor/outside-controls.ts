@@ -144,11 +144,12 @@ class CarriedClients {
   }
 
   /** A cluster whose ports are others than those that are wanted begins anew, if nobody has done anything in it. */
-  #isBegunAnew({ world }: LiveRun): boolean {
+  #isBegunAnew(run: LiveRun): boolean {
+    const { world } = run;
     const [session, clientPort] = [this.#session, this.#clientPort];
     if (clientPort === undefined || world === this.#world || world.options.clientPort === clientPort || world.commandCount > 0)
       return false;
-    void session.replace(() => session.keeper.beginSpec(newRunSpec(world.seed, { ...world.options, clientPort })));
+    void session.replace(() => session.keeper.beginSpec(newRunSpec(world.seed, { ...world.options, clientPort })), run);
     return true;
   }
 

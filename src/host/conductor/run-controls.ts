@@ -8,7 +8,24 @@ import { readGivenRun } from '#host/share/link.ts';
 import { traceJson } from '#host/share/trace-json.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
+import { loadScenario } from '#sim/scenario/load.ts';
 import type { RunControls } from '#view/conductor.ts';
+import type { Unopened } from '#view/shared-run.ts';
+
+async function openCopy(session: Session, text: string, clientPort: number | undefined): Promise<Unopened | undefined> {
+  const placed = clientPort === undefined ? text : text.replace(/^play new/, `play new --client-port ${clientPort}`);
+  const loaded = loadScenario('copy.play', placed, session.environment.programs);
+  if (loaded.type === 'error') return { type: 'script', message: loaded.message };
+  // No turn comes between the two: a command before the last put would begin a branch that lacks keys.
+  await Promise.all([
+    session.replace(() => session.keeper.beginSpec(loaded.spec)),
+    session.withRun(async (run) => {
+      while ((run.world.nextInstantAt() ?? Infinity) <= loaded.end && (await run.playInstant())) await session.stops(run);
+      run.keepPresent();
+    }),
+  ]);
+  return undefined;
+}
 
 export function runControls(session: Session): RunControls {
   const { environment, keeper } = session;
@@ -53,6 +70,7 @@ export function runControls(session: Session): RunControls {
       });
       return read.type === 'script' && toEnd ? { type: 'ok', end: read.end } : { type: 'ok' };
     },
+    openCopy: (text, clientPort) => openCopy(session, text, clientPort),
     openRun: async (text) => {
       const read = readGivenRun(text);
       if (read.type === 'error') return read;

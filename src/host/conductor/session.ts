@@ -156,9 +156,13 @@ export class Session {
     });
   }
 
-  /** Puts another run in the place of the present one, which can be gone back to, and lets time run. */
-  replace(next: () => Promise<LiveRun> | LiveRun): Promise<void> {
+  /**
+   * Puts another run in the place of the present one, which can be gone back to, and lets time run.
+   * @param only nothing is done if this is no longer the present run when the turn comes
+   */
+  replace(next: () => Promise<LiveRun> | LiveRun, only?: LiveRun): Promise<void> {
     return this.turn(async () => {
+      if (only !== undefined && only !== this.#run) return;
       this.endLesson();
       const left = await this.#leave();
       const ahead = this.#run?.terminals.typedAhead;

@@ -56,7 +56,14 @@ export function pageActions(tools: Tools) {
     else if (answer.type === 'error') refuse(file.name, answer.reason);
     else store.setState({ unopened: undefined, dialog: undefined });
   };
+  const openCopy = async (name: string, text: string): Promise<void> => {
+    const reason = await env.conductor.openCopy(text, env.clientPort);
+    if (reason === undefined) store.setState({ unopened: undefined, dialog: undefined });
+    else refuse(name, reason);
+  };
   return {
+    /** Begins a cluster with keys of a real one. @param name for messages */
+    openCopy: (name: string, text: string) => send(openCopy(name, text)),
     judgeAs,
     readSnapshot,
     prefer,

@@ -14,7 +14,7 @@ import '#ui/share/share.css';
 
 export function SnapshotDialog({ snapshot: { file, prefix, answer } }: { readonly snapshot: SnapshotState }): JSX.Element {
   const words = useView((state) => state.language) === 'zh' ? chineseSnapshot : englishSnapshot;
-  const { readSnapshot, openFile } = useActions();
+  const { readSnapshot, openCopy } = useActions();
   const [typed, setTyped] = useState(prefix);
   return (
     <Dialog title={words.title(file.name)}>
@@ -45,7 +45,7 @@ export function SnapshotDialog({ snapshot: { file, prefix, answer } }: { readonl
               className="button button-strong"
               disabled={answer === undefined || answer.copied === 0 || typed !== prefix}
               onClick={() => {
-                if (answer !== undefined) openFile(new File([answer.text], `${file.name}.play`));
+                if (answer !== undefined) openCopy(file.name, answer.text);
               }}
             >
               {words.begin}

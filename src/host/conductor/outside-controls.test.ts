@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest';
+
+import { Page } from '#host/testing/test-page.ts';
+import { FakeStorage } from '#host/testing/test-tab.ts';
+import { fromUtf8, utf8 } from '#kernel/bytes.ts';
+import { outsideLine } from '#sim/outside/input.ts';
+import { readFromTab, textToTab, type FromTab } from '#sim/outside/wire.ts';
+import { copiedKeys } from '#sim/scenario/copied-keys.ts';
+
+const SECOND = 1_000_000;
+const PORT = 12_379;
+
+/** A page, and the server's side of it. */
+async function served() {
+  const page = await new Page(new FakeStorage()).boot();
+  const told: FromTab[] = [];
+  await page.conductor.serveOutside((text) => void told.push(...(readFromTab(text) ?? [])), PORT);
+  let connections = 0;
+  /** On a connection of its own. @returns what has been answered so far */
+  const post = async (target: string, body: string): Promise<() => string> => {
+    const connection = ++connections;
+    const line = outsideLine({ do: 'http', call: 1, method: 'POST', target, headers: [], body: utf8(body) });
+    const about = { endpoint: `127.0.0.1:${PORT}`, agent: 'tool/1', address: '127.0.0.1:50000' };
+    await page.conductor.hearOutside(
+      textToTab([
+        { do: 'connect', connection, ...about },
+        { do: 'say', connection, line },
+      ]),
+    );
+    return () =>
+      told
+        .map((each) => (each.tell === 'call' && each.connection === connection && 'body' in each.event ? fromUtf8(each.event.body) : ''))
+        .join('');
+  };
+  return { page, told, post };
+}
+
+it('a copy has the wanted ports, and all its keys for the first client', async () => {
+  const { page, told, post } = await served();
+  const keys = Array.from({ length: 250 }, (_, i) => ({ key: utf8(`k${i}`), value: utf8('v') }));
+  const { text } = copiedKeys({ keys, bytesMax: Infinity, voters: 1, version: '' });
+  // The empty cluster is about to begin anew with these ports: that must not replace the copy.
+  const [, refusal] = await Promise.all([page.conductor.hearOutside('[]'), page.conductor.openCopy(text, PORT)]);
+  expect(refusal).toBeUndefined();
+  await page.until(() => told.length > 0, SECOND);
+  expect(told).toMatchObject([{ places: [{ port: PORT }] }]);
+  const answer = await post('/v3/kv/range', '{"key":"AA==","range_end":"AA==","count_only":true}');
+  await page.until(() => answer() !== '', 10 * SECOND);
+  expect(answer()).toContain('"count":"250"');
+  expect(await page.isReproducible()).toBe(true);
+});
