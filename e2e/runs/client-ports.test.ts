@@ -164,10 +164,8 @@ test('a program outside is frozen, cut off, kept waiting, and loses its streams 
 
   await playground.pause();
   await playground.stepUntilEarlier(() => page.getByRole('button', { name: 'Step back' }).click());
-  // Looking at the past ends nothing; running on from there does.
-  expect(watch.stream.closed).toBe(false);
-  await playground.resume();
   await expect.poll(() => watch.stream.closed).toBe(true);
+  await playground.resume();
   await expect.poll(() => isHealthy(port)).toBe(true);
 
   await page.close();

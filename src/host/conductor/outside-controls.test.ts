@@ -49,3 +49,22 @@ it('a copy has the wanted ports, and all its keys for the first client', async (
   expect(answer()).toContain('"count":"250"');
   expect(await page.isReproducible()).toBe(true);
 });
+
+it('going back in time ends streams, and who dials again is served in the present', async () => {
+  const { page, told, post } = await served();
+  await page.until(() => told.length > 0, SECOND);
+  const watched = await post('/v3/watch', '{"create_request":{"key":"YQ=="}}');
+  await page.until(() => watched().includes('created') && page.leader !== undefined, 10 * SECOND);
+  await page.conductor.pause();
+  const { now } = page.frame;
+  await page.conductor.seek(now / 2);
+  const ended = () => told.filter(({ tell }) => tell === 'ended');
+  await page.until(() => ended().length > 0, SECOND);
+  const answer = await post('/v3/kv/put', '{"key":"YQ=="}');
+  await page.until(() => page.notices.some(({ type }) => type === 'clients-wait'), SECOND);
+  await page.conductor.seek(now);
+  await page.conductor.play();
+  await page.until(() => answer().includes('"revision":"2"'), SECOND);
+  expect(ended()).toEqual([{ tell: 'ended', connection: 1 }]);
+  expect(watched()).not.toContain('events');
+});

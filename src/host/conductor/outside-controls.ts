@@ -46,6 +46,7 @@ class CarriedClients {
   #told = '';
   #isSettling = false;
   #isOver = false;
+  #wasLooking = false;
   /** Of the present standstill. */
   #isWaitTold = false;
   /** Wall µs at which somebody was connected last, if time passes as on the wall for that. */
@@ -122,9 +123,12 @@ class CarriedClients {
     const session = this.#session;
     if (this.#isBegunAnew(run)) return;
     if (run.world !== this.#world) this.#meet(run.world);
+    const isLooking = session.travel.looking !== undefined;
+    if (isLooking && !this.#wasLooking) this.#disconnectAll();
+    this.#wasLooking = isLooking;
     this.#pace();
     // Whoever asks while time stands, or while the past is looked at, waits.
-    if (session.isPlaying && session.travel.looking === undefined) {
+    if (session.isPlaying && !isLooking) {
       this.#isWaitTold = false;
       if (this.#clients.isWaiting) {
         run.catchUp();
@@ -153,12 +157,18 @@ class CarriedClients {
     return true;
   }
 
-  /**
-   * Another run, or another instant of it: who was connected finds the connection broken, as when servers start again.
-   */
-  #meet(world: World): void {
-    for (const connection of this.#lines.keys()) this.#say({ tell: 'ended', connection });
+  /** Who was connected finds the connection broken, as when servers start again. */
+  #disconnectAll(): void {
+    for (const [connection, line] of this.#lines) {
+      line.close();
+      this.#say({ tell: 'ended', connection });
+    }
     this.#lines.clear();
+  }
+
+  /** Another run, or another instant of it. */
+  #meet(world: World): void {
+    this.#disconnectAll();
     this.#clients = new OutsideClients();
     this.#world = world;
     world.hear(this.#clients.listener);
