@@ -170,7 +170,7 @@ export const USAGE = `Usage:
       and its exit code is that of this command
 
   --client-port N   port of the first member for clients (2379), each further one 100 higher;
-                    0 takes free ones
+                    0 takes free ones, as a copy of an attached cluster does by default
 
 Page:
   --port N          port of the page (5170, with npm start 5173; the next free one if it is taken)

@@ -46,6 +46,7 @@ describe('endpoints', () => {
       type: 'site',
       attach: ['http://10.0.0.5:2379', 'http://b:2479', 'https://[::1]:1'],
     });
+    expect(readArguments(['--attach', 'a:1', '--client-port', '1'])).toMatchObject({ type: 'site', clientPort: 1 });
   });
 
   it.each([
@@ -54,7 +55,6 @@ describe('endpoints', () => {
     [['--attach', 'http://a:1/v3'], '"http://a:1/v3" is no address'],
     [['--attach', 'http://root:secret@a:1'], 'is no address'],
     [['--attach', 'a:1', '--host', '0.0.0.0'], 'to this machine alone'],
-    [['--attach', 'a:1', '--client-port', '1'], '--client-port is nothing for --attach'],
     [['--attach', 'a:1', '--headless'], '--attach is nothing for --headless'],
   ])('that are none are refused: %j', (args, message) => {
     expect(readArguments(args)).toMatchObject({ type: 'error', message: expect.stringContaining(message) });
