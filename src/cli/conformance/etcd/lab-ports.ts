@@ -12,6 +12,8 @@ import { placesOf } from '#sim/outside/places.ts';
 /** Virtual time that follows each input: enough for a write to be committed and answered. */
 const SERVE_MICROS = 15_000;
 const TICK_MILLIS = 20;
+/** How much faster time passes for a client that only waits. */
+const HURRY = 50;
 
 /** Mutable; open until {@link LabPorts.close}. */
 export class LabPorts {
@@ -22,6 +24,8 @@ export class LabPorts {
   #serving: NodeJS.Immediate | undefined;
   /** How often clients have sent something. */
   inputs = 0;
+  /** How many connections have sent something. */
+  connections = 0;
 
   constructor(lab: Lab) {
     this.#lab = lab;
@@ -36,12 +40,21 @@ export class LabPorts {
     if (this.#failure !== undefined) throw this.#failure;
   }
 
-  /** Waits for a command. While a call that it opened is unanswered, virtual time follows the wall clock. */
-  async during<T>(command: Promise<T>): Promise<T> {
+  /** Whether the cluster has been given all that was sent. */
+  get isIdle(): boolean {
+    return this.#serving === undefined;
+  }
+
+  /**
+   * Waits for a command. While a call that it opened is unanswered, virtual time follows the wall clock.
+   * @param mayHurry no client looks at the wall clock, so that time may run ahead of it
+   */
+  async during<T>(command: Promise<T>, mayHurry = false): Promise<T> {
     const openCalls = () => [...this.#lab.world.core.clients.values()].flatMap(({ calls }) => [...calls.values()]);
     const earlier = new Set(openCalls());
     const timer = setInterval(() => {
-      if (openCalls().some((call) => !earlier.has(call))) this.#lab.pass(TICK_MILLIS * 1000);
+      for (let ticks = mayHurry ? HURRY : 1; ticks > 0 && openCalls().some((call) => !earlier.has(call)); ticks--)
+        this.#lab.pass(TICK_MILLIS * 1000);
     }, TICK_MILLIS);
     return command.finally(() => clearInterval(timer));
   }
@@ -54,6 +67,7 @@ export class LabPorts {
   #backend(): Backend {
     return {
       connect: (about, listener) => {
+        this.connections++;
         const line = this.#clients.connect(about, listener);
         return {
           send: (input) => {

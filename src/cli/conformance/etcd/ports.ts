@@ -3,17 +3,15 @@
  * the recorded release. The cluster listens on free ports, which stand for the usual ones in commands and output.
  */
 
-import { spawn, type ChildProcess } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { Lab, labOptions, textOf, type Outcome } from '#cli/conformance/etcd/lab.ts';
+import { Lab, labOptions, type Outcome } from '#cli/conformance/etcd/lab.ts';
 import { LabPorts } from '#cli/conformance/etcd/lab-ports.ts';
 import { substitute, type Bindings } from '#cli/conformance/etcd/placeholders.ts';
+import { isBusy, Processes, type Invocation, type Running } from '#cli/conformance/etcd/processes.ts';
 import { differences, filesUnder, headOf } from '#cli/conformance/etcd/run.ts';
-import { parseTranscript, type Step, type Transcript } from '#cli/conformance/etcd/transcript.ts';
+import { parseTranscript, type Expected, type Step, type Transcript } from '#cli/conformance/etcd/transcript.ts';
 import type { ConformanceCount } from '#cli/conformance/raft/run.ts';
 import { lex } from '#ctl/text/lexer.ts';
 import { MICROS_PER_SECOND } from '#kernel/brand.ts';
@@ -31,7 +29,10 @@ const SETTLE_MILLIS = 600;
 const SIGNAL_MILLIS = 400;
 /** How long a background command may take to send its first request, or to print what it was sent. */
 const PATIENCE_MILLIS = 10_000;
-const COMMAND_MILLIS_MAX = 60_000;
+/** In the place of the clients' own timeouts of a few seconds, which a busy machine exceeds. */
+const TIMEOUT_SECONDS = 60;
+/** For a curl that is to print what comes, and then time out. */
+const CURL_SECONDS = 5;
 const POLL_MILLIS = 20;
 const MEMBERS_MAX = 3;
 
@@ -63,15 +64,28 @@ class OtherPorts {
   }
 }
 
-interface Running {
-  readonly child: ChildProcess;
-  readonly printed: () => Omit<Outcome, 'code'>;
-  readonly outcome: Promise<Outcome>;
+/** Whether the recorded client gave up waiting; 28 is curl's code for that. */
+const timesOut = ({ stderr, code }: Expected): boolean => stderr.includes('deadline exceeded') || code === '28';
+
+/** The same command, with timeouts that the load of this machine does not reach. */
+function patient(given: Invocation, isTimeoutWanted: boolean): Invocation {
+  const { program, args, env } = given;
+  if (program === 'curl') {
+    const seconds = isTimeoutWanted ? CURL_SECONDS : TIMEOUT_SECONDS;
+    return { ...given, args: args.map((arg, i) => (args[i - 1] === '--max-time' ? String(seconds) : arg)) };
+  }
+  if (isTimeoutWanted || args.some((arg) => /^--\S*timeout/.test(arg))) return given;
+  const timeout = `${TIMEOUT_SECONDS}s`;
+  if (env['ETCDCTL_API'] === '2') return { ...given, args: [`--timeout=${timeout}`, `--total-timeout=${timeout}`, ...args] };
+  return { ...given, env: { ETCDCTL_DIAL_TIMEOUT: timeout, ETCDCTL_COMMAND_TIMEOUT: timeout, ...env } };
 }
 
-/** Waits until the condition holds, or gives up: the comparison that follows shows what is missing. */
-async function waitFor(holds: () => boolean): Promise<void> {
-  for (let waited = 0; waited < PATIENCE_MILLIS && !holds(); waited += POLL_MILLIS) await sleep(POLL_MILLIS);
+/**
+ * Waits until the condition holds, or gives up when the program has long been idle: the comparison that follows shows
+ * what is missing.
+ */
+async function waitFor({ child }: Running, holds: () => boolean): Promise<void> {
+  for (let waited = 0; waited < PATIENCE_MILLIS && !holds(); waited += isBusy(child) ? 0 : POLL_MILLIS) await sleep(POLL_MILLIS);
 }
 
 interface Setup {
@@ -86,7 +100,7 @@ interface Setup {
 /** Mutable; one for each recorded file. */
 class PortSession {
   readonly #setup: Setup;
-  readonly #folder = mkdtempSync(join(tmpdir(), 'recorded-'));
+  readonly #processes = new Processes();
   readonly #bindings: Bindings = new Map();
   readonly #background = new Map<string, Running>();
 
@@ -95,11 +109,10 @@ class PortSession {
   }
 
   end(): void {
-    for (const { child } of this.#background.values()) child.kill('SIGKILL');
-    rmSync(this.#folder, { recursive: true, force: true });
+    this.#processes.end();
   }
 
-  #start(line: string, stdin: string, isOpen: boolean): Running {
+  #invocation(line: string, stdin: string): Invocation {
     const { ports, etcdctl } = this.#setup;
     const lexed = lex(ports.toHere(substitute(line, this.#bindings)));
     if (lexed.type === 'error') throw new Error(lexed.message);
@@ -108,40 +121,28 @@ class PortSession {
     const variables: readonly (readonly string[])[] = words
       .slice(0, first)
       .map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]);
-    const env: NodeJS.ProcessEnv = { PATH: process.env['PATH'], ETCDCTL_API: '3' };
+    const env: Record<string, string> = { ETCDCTL_API: '3' };
     // etcdctl refuses to be told twice.
     if (!words.some((word) => word.startsWith('--endpoint')))
       env['ETCDCTL_ENDPOINTS'] = `${words.includes('ETCDCTL_API=2') ? 'http://' : ''}127.0.0.1:${ports.first}`;
-    for (const [name = '', value] of variables) env[name] = value;
-    const child = spawn(words[first] === 'etcdctl' ? etcdctl : (words[first] ?? ''), words.slice(first + 1), { cwd: this.#folder, env });
-    const [stdout, stderr]: [Buffer[], Buffer[]] = [[], []];
-    child.stdout.on('data', (data: Buffer) => stdout.push(data));
-    child.stderr.on('data', (data: Buffer) => stderr.push(data));
-    child.stdin.on('error', () => undefined); // it has ended without reading
-    child.stdin.write(substitute(stdin, this.#bindings));
-    if (!isOpen) child.stdin.end();
-    const printed = () => ({ stdout: ports.toUsual(textOf(stdout)), stderr: ports.toUsual(textOf(stderr)) });
-    const timer = setTimeout(() => child.kill('SIGKILL'), COMMAND_MILLIS_MAX);
-    const outcome = new Promise<Outcome>((resolve, reject) => {
-      child.on('error', reject);
-      child.on('close', (code, signal) => {
-        clearTimeout(timer);
-        resolve({ ...printed(), code: signal === null ? `${code ?? 0}` : `signal ${signal.slice(3)}` });
-      });
-    });
-    return { child, printed, outcome };
+    for (const [name = '', value = ''] of variables) env[name] = value;
+    const program = words[first] === 'etcdctl' ? etcdctl : (words[first] ?? '');
+    return { program, args: words.slice(first + 1), env, stdin: substitute(stdin, this.#bindings) };
+  }
+
+  #compare(step: Extract<Step, Expected>, { stdout, stderr, code }: Outcome, bindings = this.#bindings): readonly string[] {
+    const { ports, isCompact } = this.#setup;
+    return differences(step, { stdout: ports.toUsual(stdout), stderr: ports.toUsual(stderr), code }, bindings, isCompact);
   }
 
   async step(step: Step): Promise<readonly string[]> {
-    const { lab, served, isCompact } = this.#setup;
+    const { lab, served } = this.#setup;
     switch (step.type) {
-      case 'command':
-        return differences(
-          step,
-          await served.during(this.#start(step.command, step.stdin ?? '', false).outcome),
-          this.#bindings,
-          isCompact,
-        );
+      case 'command': {
+        const invocation = patient(this.#invocation(step.command, step.stdin ?? ''), timesOut(step));
+        const mayHurry = invocation.program === 'curl' && !timesOut(step) && !this.#isEtcdctlRunning;
+        return this.#compare(step, await served.during(this.#processes.run(invocation), mayHurry));
+      }
       case 'background':
         await this.#startInBackground(step);
         return [];
@@ -152,10 +153,10 @@ class PortSession {
         if (step.type === 'signal') {
           lab.pass(SIGNAL_MILLIS * 1000);
           const soFar = (): Outcome => ({ ...running.printed(), code: step.code ?? '' });
-          await waitFor(() => differences(step, soFar(), new Map(this.#bindings), isCompact).length === 0);
+          await waitFor(running, () => this.#compare(step, soFar(), new Map(this.#bindings)).length === 0);
           running.child.kill(step.signal === 'TERM' ? 'SIGTERM' : 'SIGINT');
         }
-        return differences(step, await served.during(running.outcome), this.#bindings, isCompact);
+        return this.#compare(step, await served.during(running.outcome));
       }
       case 'sleep':
         await this.#sleep(step.seconds);
@@ -169,33 +170,39 @@ class PortSession {
 
   async #startInBackground({ name, command, stdin }: Extract<Step, { type: 'background' }>): Promise<void> {
     const { lab, served } = this.#setup;
-    const before = served.inputs;
-    const running = this.#start(command, stdin, true);
+    const before = served.connections;
+    const invocation = this.#invocation(command, stdin);
+    // curl sends one request, and has no timeout unless the recording wants one.
+    const isCurl = invocation.program === 'curl';
+    const running = this.#processes.start(isCurl ? invocation : patient(invocation, false));
     this.#background.set(name, running);
-    await waitFor(() => served.inputs > before || running.child.exitCode !== null);
-    await this.#untilQuiet();
+    await waitFor(running, () => (served.connections > before && served.isIdle) || running.child.exitCode !== null);
+    if (!isCurl) await this.#untilQuiet(running);
     lab.pass(SETTLE_MILLIS * 1000);
   }
 
-  /** Time jumps, unless an etcdctl runs in the background: that renews its lease by the wall clock. */
-  async #sleep(seconds: number): Promise<void> {
-    const { lab, etcdctl } = this.#setup;
+  /** Time must not jump then: an etcdctl in the background renews its lease by the wall clock. */
+  get #isEtcdctlRunning(): boolean {
     const children = Array.from(this.#background.values(), ({ child }) => child);
-    if (!children.some(({ spawnfile, exitCode, killed }) => spawnfile === etcdctl && exitCode === null && !killed))
-      return lab.pass(seconds * MICROS_PER_SECOND);
+    return children.some(({ spawnfile, exitCode, killed }) => spawnfile === this.#setup.etcdctl && exitCode === null && !killed);
+  }
+
+  async #sleep(seconds: number): Promise<void> {
+    const { lab } = this.#setup;
+    if (!this.#isEtcdctlRunning) return lab.pass(seconds * MICROS_PER_SECOND);
     for (let passed = 0; passed < seconds * 1000; passed += POLL_MILLIS) {
       await sleep(POLL_MILLIS);
       lab.pass(POLL_MILLIS * 1000);
     }
   }
 
-  /** Until the background commands have stopped sending. */
-  async #untilQuiet(): Promise<void> {
+  /** Until a background command has stopped sending, and not for lack of a processor. */
+  async #untilQuiet({ child }: Running): Promise<void> {
     const { served } = this.#setup;
     for (let quiet = 0; quiet < SETTLE_MILLIS;) {
       const before = served.inputs;
       await sleep(POLL_MILLIS);
-      quiet = served.inputs === before ? quiet + POLL_MILLIS : 0;
+      quiet = served.inputs === before && !isBusy(child) ? quiet + POLL_MILLIS : 0;
     }
   }
 }
