@@ -4,36 +4,47 @@
  */
 
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 import { runPorts } from '#cli/conformance/etcd/ports.ts';
+import { filesUnder } from '#cli/conformance/etcd/run.ts';
 import { ETCDCTL_RELEASES } from '#server/testing/etcd-releases.ts';
 
 const CURL = 'curl';
 const hasCurl = spawnSync(CURL, ['--version']).status === 0;
 
 const own = (...names: readonly string[]): readonly string[] => names.map((name) => `src/cli/conformance/etcd/recorded/${name}.txt`);
-/**
- * Streams, restarts and several members. All sessions take two minutes of processor time:
- * `npm run conformance -- ports`.
- */
-const SHARED = ['018-watch-interactive', '024-lease-restart', '052-three-move-leader'];
-const ifPresent = (folder: string): readonly string[] => SHARED.map((name) => `${folder}/${name}.txt`).filter((file) => existsSync(file));
+const SHARED = '../shared/conformance/etcd';
+const hasShared = existsSync(SHARED);
+const shared = (folder: string): readonly string[] => (hasShared ? filesUnder(`${SHARED}/${folder}`, '.txt') : []);
 
 const SESSIONS: Readonly<Record<string, readonly string[]>> = {
-  '3.4.23': [...own('txn-cmp', 'lock-1', 'watch-i', 'curl-gw', 'curl-v2'), ...ifPresent('../shared/conformance/etcd/transcripts')],
-  '3.5.16': [...own('3.5/txn-compare', '3.5/gw-txn'), ...ifPresent('../shared/conformance/etcd/3.5.16/transcripts')],
+  '3.4.23': [...own('txn-cmp', 'lock-1', 'watch-i', 'curl-gw', 'curl-v2'), ...shared('transcripts')],
+  '3.5.16': [...own('3.5/txn-compare', '3.5/gw-txn'), ...shared('3.5.16/transcripts')],
 };
 
-// Sessions wait for background commands and for timeouts, so they run side by side.
+/** About how many seconds a session waits, for timeouts of clients and for an etcdctl in the background. */
+function waitOf(file: string): number {
+  const text = readFileSync(file, 'utf8');
+  return 5 * (text.match(/^2 .*deadline exceeded|^= 28$/gm)?.length ?? 0) + (text.match(/^&\S+ etcdctl/gm)?.length ?? 0);
+}
+
+// They run side by side, and those that wait begin first.
+const CASES = ETCDCTL_RELEASES.flatMap((release) =>
+  (SESSIONS[release.version] ?? []).map((file) => ({ release, file, wait: waitOf(file) })),
+).toSorted((a, b) => b.wait - a.wait);
+
 describe.concurrent('a recorded session through the ports (needs curl)', () => {
-  for (const { version, title, isMissing } of ETCDCTL_RELEASES)
-    for (const file of SESSIONS[version] ?? [])
-      it.skipIf(isMissing || !hasCurl)(`${title}: ${basename(file)}`, async () => {
-        const lines: string[] = [];
-        const count = await runPorts([file], (line) => lines.push(line));
-        expect(count, lines.join('\n')).toEqual({ passed: 1, failed: 0 });
-      });
+  it.runIf(hasShared)(`is each of those in ${SHARED} (skipped where that is not there)`, () => {
+    expect(CASES.filter(({ file }) => file.startsWith(SHARED)).length).toBeGreaterThanOrEqual(110);
+  });
+
+  for (const { release, file } of CASES)
+    it.skipIf(release.isMissing || !hasCurl)(`${release.title}: ${basename(file)}`, async () => {
+      const lines: string[] = [];
+      const count = await runPorts([file], (line) => lines.push(line));
+      expect(count, lines.join('\n')).toEqual({ passed: 1, failed: 0 });
+    });
 });
