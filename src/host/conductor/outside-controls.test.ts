@@ -68,3 +68,22 @@ it('going back in time ends streams, and who dials again is served in the presen
   expect(ended()).toEqual([{ tell: 'ended', connection: 1 }]);
   expect(watched()).not.toContain('events');
 });
+
+it('a call is answered when its answer is due, and the page is drawn no more often for that', async () => {
+  const { page, told, post } = await served();
+  const latency = { minMicros: 1000, maxMicros: 1000 };
+  await page.conductor.newRun({ latency, diskLatency: latency, clientPort: PORT });
+  await page.until(() => told.length > 0, SECOND);
+  const first = await post('/v3/kv/put', '{"key":"YQ=="}');
+  await page.until(() => first() !== '', 10 * SECOND);
+  await page.tab.passExactly(SECOND);
+  const { frames } = page;
+  for (let i = 0; i < 8; i++) {
+    const answer = await post('/v3/kv/put', '{"key":"YQ=="}');
+    await page.tab.passExactly(12_000);
+    expect(answer(), `put ${i}`).toContain('revision');
+  }
+  // 96 ms have six slices.
+  expect(page.frames - frames).toBeLessThanOrEqual(6);
+  expect(await page.isReproducible()).toBe(true);
+});

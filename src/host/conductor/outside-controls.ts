@@ -4,6 +4,7 @@
  */
 
 import type { Session } from '#host/conductor/session.ts';
+import { SLICE_MILLIS } from '#host/pace/playback.ts';
 import type { LiveRun } from '#host/run/live-run.ts';
 import { OutsideClients, type OutsideLine } from '#sim/outside/clients.ts';
 import { readOutsideInput } from '#sim/outside/input.ts';
@@ -18,6 +19,8 @@ import type { OutsideControls } from '#view/conductor.ts';
 const LOOK_MILLIS = 50;
 /** Wall µs after the last connection until time passes as the visitor had it. */
 const PACE_REST_MICROS = 5_000_000;
+/** Wall µs after a client has said something in which instants are played when due, between the page's slices. */
+const PROMPT_MICROS = 100_000;
 
 export function outsideControls(session: Session): OutsideControls {
   let carried: CarriedClients | undefined;
@@ -47,6 +50,9 @@ class CarriedClients {
   #isSettling = false;
   #isOver = false;
   #wasLooking = false;
+  /** Wall µs at which a client said something last. */
+  #heardAt = -Infinity;
+  #cancelWaking: (() => void) | undefined;
   /** Of the present standstill. */
   #isWaitTold = false;
   /** Wall µs at which somebody was connected last, if time passes as on the wall for that. */
@@ -68,6 +74,7 @@ class CarriedClients {
 
   hear(text: string): void {
     for (const message of readToTab(text) ?? []) this.#take(message);
+    this.#heardAt = this.#session.environment.now();
     this.#settleSoon();
   }
 
@@ -112,10 +119,26 @@ class CarriedClients {
   #settleSoon(): void {
     if (this.#isSettling) return;
     this.#isSettling = true;
-    void this.#session.ask(() => {
+    void this.#session.ask(async () => {
       this.#isSettling = false;
       const { run } = this.#session;
-      if (run !== undefined) this.#settle(run);
+      if (run === undefined) return;
+      this.#settle(run);
+      await this.#playPromptly(run);
+    });
+  }
+
+  /** A put takes a few virtual ms: its client is not kept waiting for slices of the page. */
+  async #playPromptly(run: LiveRun): Promise<void> {
+    const { environment } = this.#session;
+    this.#cancelWaking?.();
+    this.#cancelWaking = undefined;
+    if (environment.now() - this.#heardAt > PROMPT_MICROS) return;
+    const millis = await this.#session.playDue(run);
+    if (millis >= SLICE_MILLIS) return;
+    this.#cancelWaking = environment.after(Math.ceil(millis), () => {
+      this.#cancelWaking = undefined;
+      this.#settleSoon();
     });
   }
 

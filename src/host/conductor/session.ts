@@ -379,6 +379,20 @@ export class Session {
       if (this.updates.isLate) await this.#push();
       if (run === undefined || this.#failed) return;
     }
+    await this.#play(run, { mayDraw: true });
+  }
+
+  /**
+   * Plays what is due without waiting for the next slice, which will draw it. To be called in turn.
+   * @returns wall ms until more is due
+   */
+  async playDue(run: LiveRun): Promise<number> {
+    if (!this.#isRunning || this.playback.pace.type !== 'fixed') return Infinity;
+    await this.#play(run, { mayDraw: false });
+    return this.playback.millisUntilDue(run);
+  }
+
+  async #play(run: LiveRun, { mayDraw }: { readonly mayDraw: boolean }): Promise<void> {
     try {
       if (!this.#isRunning) {
         await this.#checkpoints.stand(run, this.keeper.storeOf(run));
@@ -392,7 +406,7 @@ export class Session {
       if (this.travel.whole.arrive(run)) this.updates.tapeChanged();
       if (this.#branchesUnkept) this.keepBranches();
       this.#untold ||= played > 0 || this.updates.isLate || this.updates.wasToldOtherRate;
-      if (this.#untold && (!this.#isRunning || this.updates.isLate || this.playback.isPictureDue())) await this.#push();
+      if (this.#untold && (!this.#isRunning || (mayDraw && (this.updates.isLate || this.playback.isPictureDue())))) await this.#push();
     } catch (error) {
       this.#fail(error, { fatal: true });
       await this.#push();

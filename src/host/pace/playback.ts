@@ -73,6 +73,13 @@ export class Playback {
     return this.#pace.type === 'fastest' && this.#isBehind ? 0 : SLICE_MILLIS;
   }
 
+  /** Wall ms until the next instant of a run, at the rate of the last slice. */
+  millisUntilDue(run: LiveRun): number {
+    if (this.#lastWall === undefined || this.#rate === 0) return Infinity;
+    const dueAt = this.#lastWall + ((run.world.nextInstantAt() ?? Infinity) - run.playhead) / this.#rate;
+    return Math.max(0, dueAt - this.#now()) / 1000;
+  }
+
   /**
    * Whether what was played is to be shown after this slice; at the fastest pace and with reduced motion not after
    * each.

@@ -179,6 +179,14 @@ export class TestTab {
     return holds();
   }
 
+  /** Lets so much wall time pass, with each timer at its own moment. */
+  async passExactly(micros: number): Promise<void> {
+    const end = this.#wall + micros;
+    await turnOfLoop();
+    await this.passUntil(() => (this.#timers.sort((a, b) => a.at - b.at)[0]?.at ?? Infinity) > end, micros);
+    this.#wall = Math.max(this.#wall, end);
+  }
+
   /** Ends the tab in its tracks. */
   close(): void {
     this.#closed = true;
