@@ -10,11 +10,13 @@ import { clientName } from '#ui/member/client-name.ts';
 
 /** An activity as far as there is room for it. */
 const shortActivity = (activity: string, most: number): string => (activity.length > most ? `${activity.slice(0, most - 1)}…` : activity);
+/** A name keeps its end, which tells clients of one kind apart. */
+const shortName = (name: string, most: number): string => (name.length > most ? `${name.slice(0, most - 3)}…${name.slice(-2)}` : name);
 
 const Client = memo(function Client({ shape }: { readonly shape: ClientShape }): JSX.Element {
   const words = useWords();
   const { select } = useActions();
-  const { client, place, label, link, characters } = shape;
+  const { client, place, label, link, characters, nameCharacters } = shape;
   const selected = useView((state) => state.selected?.type === 'client' && state.selected.name === client.name);
   const pointing = usePointing({ type: 'client', name: client.name });
   const menu = useMenu({ type: 'client', name: client.name });
@@ -50,7 +52,7 @@ const Client = memo(function Client({ shape }: { readonly shape: ClientShape }):
         <circle className="halo" cx={place.x} cy={place.y} r={20} />
         <path className="client-mark" transform={`translate(${place.x} ${place.y})`} d="M0 -10L10 0L0 10L-10 0Z" />
         <text className="client-name" x={label.x} y={label.y} textAnchor={label.anchor}>
-          {name}
+          {shortName(name, nameCharacters)}
         </text>
         {client.activity !== undefined && (
           <text className="client-activity" x={label.x} y={label.y + 17} textAnchor={label.anchor}>

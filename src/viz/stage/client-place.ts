@@ -14,12 +14,18 @@ export interface ClientShape {
   readonly label: LabelPlace;
   /** Characters for which there is room beside it. */
   readonly characters: number;
+  /** The same for its name. */
+  readonly nameCharacters: number;
   /** The way to the member that it talks to. */
   readonly link: readonly [Point, Point] | undefined;
 }
 
 /** Clients drawn at most; more would not be told apart. */
 const CLIENTS_MAX = 5;
+/** So many stand in a row however long their names are: these are shortened then. */
+const ROW_MIN = 3;
+/** What a client in a row takes for its mark, and for each character of its name, px. */
+const ROW = { mark: 32, character: 8.5 } as const;
 
 /** Room that a client with its words takes, px, around its mark. */
 const CLIENT_BOX = { left: 14, top: 20, right: 110, bottom: 24 } as const;
@@ -57,7 +63,7 @@ function edgePlaces(ring: RingLayout, shapes: readonly MemberShape[], top: numbe
 function clientPlaces(ring: RingLayout, shapes: readonly MemberShape[], count: number, bare: boolean): readonly Point[] {
   if (ring.compact)
     return Array.from({ length: count }, (_, at) => ({
-      x: round((ring.width * (at + 0.5)) / count - (count === 1 ? 20 : 40)),
+      x: round(count < ROW_MIN ? (ring.width * (at + 0.5)) / count - 20 * count : (ring.width * at) / count + CLIENT_BOX.left),
       y: ring.height - 24,
     }));
   if (hasCorners(ring, bare)) return edgePlaces(ring, shapes, bare ? 26 : 100).slice(0, count);
@@ -72,10 +78,9 @@ function clientPlaces(ring: RingLayout, shapes: readonly MemberShape[], count: n
 /** The clients stand where there is room, not in a column of their own. */
 const hasCorners = (ring: RingLayout, bare: boolean): boolean => ring.flat && (bare || ring.width < COMPACT_WIDTH);
 
-/** Beside its client on a narrow stage; else above or below it, on the side where its link does not pass. */
-function clientLabel(place: Point, beside: boolean, target: Point | undefined): LabelPlace {
+/** Beside its client on a narrow stage; else above or below it. */
+function clientLabel(place: Point, beside: boolean, above: boolean): LabelPlace {
   if (beside) return { x: place.x + 16, y: place.y - 2, anchor: 'start' };
-  const above = target !== undefined && target.y > place.y;
   return { x: round(place.x - 10), y: round(place.y + (above ? -34 : 27)), anchor: 'start' };
 }
 
@@ -114,25 +119,38 @@ function charactersOf(
   return characters;
 }
 
-/** The first clients, each with its way to the member that it asks. @param bare as in {@link RingOptions} */
+/** As many as there is room for, in their order; those that do nothing give way first. */
+function shownClients(ring: RingLayout, clients: readonly ClientView[]): readonly ClientView[] {
+  const wanted = clients.toSorted((a, b) => Number(a.activity === undefined) - Number(b.activity === undefined)).slice(0, CLIENTS_MAX);
+  const widest = ROW.mark + ROW.character * Math.max(0, ...wanted.map(({ name }) => name.length));
+  const shown = ring.compact ? wanted.slice(0, Math.max(ROW_MIN, Math.floor(ring.width / widest))) : wanted;
+  return clients.filter((client) => shown.includes(client));
+}
+
+/** The clients that are drawn, each with its way to the member that it asks. @param bare as in {@link RingOptions} */
 export function clientShapes(
   ring: RingLayout,
   shapes: readonly MemberShape[],
   clients: readonly ClientView[],
   bare: boolean,
 ): readonly ClientShape[] {
-  const shown = clients.slice(0, CLIENTS_MAX);
+  const shown = shownClients(ring, clients);
   const places = clientPlaces(ring, shapes, shown.length, bare);
+  let above = true;
   return shown.map((client, at) => {
     const place = places[at] ?? { x: 34, y: ring.centre.y };
     const target = client.activity === undefined ? undefined : shapes.find((shape) => isEndpoint(shape.member, client.endpoint));
-    const label = clientLabel(place, ring.compact || hasCorners(ring, bare), target?.place);
+    // On the side where its link does not pass, unless the words of the client before it are there.
+    above &&= target !== undefined && target.place.y > place.y;
+    const label = clientLabel(place, ring.compact || hasCorners(ring, bare), above);
+    const room = (places[at + 1]?.x ?? ring.width + CLIENT_BOX.left) - place.x - ROW.mark;
     const others = places.filter((_, other) => other !== at && other < shown.length);
     return {
       client,
       place,
       label,
       characters: charactersOf(label, ring, shapes, others, bare),
+      nameCharacters: ring.compact ? Math.max(CHARACTERS.least, Math.floor(room / ROW.character)) : CHARACTERS.most,
       link:
         target === undefined
           ? undefined

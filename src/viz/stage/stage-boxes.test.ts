@@ -10,7 +10,7 @@ import { touchedBy } from '#viz/stage/cut-path.ts';
 import { crownBox, discBox, LABEL_LINE, overlap, STAGE_TYPE, textBox, touchesDisc, type Box } from '#viz/stage/stage-boxes.ts';
 import { leastStageHeight } from '#viz/stage/ring-layout.ts';
 import { stageScene, type StageScene } from '#viz/stage/stage-scene.ts';
-import { sampleMember } from '#viz/testing/samples.ts';
+import { sampleMember, sampleMembers } from '#viz/testing/samples.ts';
 
 interface Named {
   readonly name: string;
@@ -196,4 +196,27 @@ describe('the line of a cut', () => {
 it('a crown that would lie over a neighbour moves outwards', () => {
   const { members } = sceneOf(7, 487, 225, { bare: true });
   expect(members.some(({ crown }) => crown.x !== 0)).toBe(true);
+});
+
+it.each([
+  [366, 420],
+  [1390, 610],
+])('programs with long names are all drawn on a stage of %i × %i, clear of each other', (width, height) => {
+  const idle = ['you', 'curl-1', 'curl-2', 'node-1'].map((name) => ({ name, frozen: false, activity: undefined, endpoint: undefined }));
+  const busy = ['grpc-go-1', 'python-requests-1', 'grpc-go-2'].map((name, at) => ({
+    name,
+    frozen: false,
+    activity: ':51234 grpc-go/1.33.3',
+    endpoint: `etcd-${at + 1}`,
+  }));
+  const { clients } = stageScene({ members: sampleMembers(3), clients: [...idle, ...busy], links: [], partition: [] }, width, height);
+  expect(clients.map(({ client }) => client).slice(-3)).toEqual(busy);
+  const boxes = clients.map(({ client, place, label, characters, nameCharacters }) => [
+    discBox(place, 10),
+    textBox(label, client.name.slice(0, nameCharacters), STAGE_TYPE.page.line),
+    textBox({ ...label, y: label.y + 17 }, client.activity?.slice(0, characters) ?? '', 13),
+  ]);
+  expect(boxes.flat().filter(({ left, right }) => left < 0 || right > width)).toEqual([]);
+  for (const [at, own] of boxes.entries())
+    for (const other of boxes.slice(at + 1).flat()) expect(own.filter((box) => overlap(box, other))).toEqual([]);
 });
