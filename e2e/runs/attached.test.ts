@@ -162,6 +162,15 @@ for (const release of ETCD_RELEASES)
         await expect(page.getByRole('region', { name: 'Stage' })).toBeVisible();
       });
 
+      test('on a phone the pages open at their top, with room beside their cards', async ({ page }) => {
+        await page.setViewportSize({ width: 390, height: 844 });
+        await page.goto('./real.html');
+        expect((await page.getByRole('main').boundingBox())?.x).toBeGreaterThanOrEqual(8);
+        await page.goto(address);
+        await expect(page.getByRole('treeitem', { name: /^a b/ })).toBeVisible();
+        await expect(page.getByText('A real cluster, read only')).toBeInViewport();
+      });
+
       test('axe finds nothing on the pages of real clusters', async ({ page }) => {
         test.slow();
         await page.goto('./real.html');

@@ -71,8 +71,9 @@ export function DataViews(): JSX.Element {
   const shown = able.filter((each) => all || !RARE.includes(each) || used.has(each) || each === view);
   const buttons = useRef<HTMLElement>(null);
   useEffect(() => {
-    // On a phone the buttons are one row that scrolls.
-    buttons.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    // On a phone the buttons are one row that scrolls. A page that has them further down stays at its top.
+    const current = buttons.current?.querySelector('[aria-current]');
+    if (view !== 'keys' || buttons.current?.scrollLeft !== 0) current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [view]);
   return (
     <>
