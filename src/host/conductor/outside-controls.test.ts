@@ -87,3 +87,21 @@ it('a call is answered when its answer is due, and the page is drawn no more oft
   expect(page.frames - frames).toBeLessThanOrEqual(6);
   expect(await page.isReproducible()).toBe(true);
 });
+
+it('what clients did plays again from the middle of a call, and those that are gone end after it', async () => {
+  const { page, told, post } = await served();
+  await page.until(() => told.length > 0, SECOND);
+  const watched = await post('/v3/watch', '{"create_request":{"key":"YQ=="}}');
+  await page.until(() => watched().includes('created') && page.leader !== undefined, 10 * SECOND);
+  const middle = page.frame.now;
+  await page.tab.passExactly(SECOND);
+  const answer = await post('/v3/kv/put', '{"key":"YQ=="}');
+  await page.until(() => answer() !== '', SECOND);
+  await page.conductor.pause();
+  const { now } = page.frame;
+  await page.conductor.seek(middle);
+  await page.conductor.play();
+  await page.until(() => page.frame.now > now && page.frame.clients.every(({ activity }) => activity === undefined), 10 * SECOND);
+  expect(await page.keys('etcd-1')).toHaveLength(1);
+  expect(page.notices.map(({ type }) => type)).not.toContain('branched');
+});

@@ -50,6 +50,8 @@ class CarriedClients {
   #isSettling = false;
   #isOver = false;
   #wasLooking = false;
+  /** The world may have processes of connections that were made before it was met. */
+  #hasFormerClients = false;
   /** Wall µs at which a client said something last. */
   #heardAt = -Infinity;
   #cancelWaking: (() => void) | undefined;
@@ -153,6 +155,7 @@ class CarriedClients {
     // Whoever asks while time stands, or while the past is looked at, waits.
     if (session.isPlaying && !isLooking) {
       this.#isWaitTold = false;
+      if (this.#hasFormerClients) this.#endFormerClients(run);
       if (this.#clients.isWaiting) {
         run.catchUp();
         this.#clients.submit(run.world);
@@ -195,6 +198,14 @@ class CarriedClients {
     this.#clients = new OutsideClients();
     this.#world = world;
     world.hear(this.#clients.listener);
+    this.#hasFormerClients = true;
+  }
+
+  /** Ending them is a command, which would leave what is recorded ahead: that plays first, unless somebody asks. */
+  #endFormerClients({ world, played }: LiveRun): void {
+    const isReplay = played < Math.max(this.#session.travel.whole.recordedHead, world.spec().commands.at(-1)?.at ?? -1);
+    if (isReplay && !this.#clients.hasAsked) return;
+    this.#hasFormerClients = false;
     const processes = Array.from(world.core.clients.values()).flatMap((client) => [...client.processes.values()]);
     this.#clients.abandon(processes.flatMap(({ name, argv }) => (argv[0] === OUTSIDE_PROGRAM ? [name] : [])));
   }
