@@ -71,8 +71,7 @@ it('going back in time ends streams, and who dials again is served in the presen
 
 it('a call is answered when its answer is due, and the page is drawn no more often for that', async () => {
   const { page, told, post } = await served();
-  const latency = { minMicros: 1000, maxMicros: 1000 };
-  await page.conductor.newRun({ latency, diskLatency: latency, clientPort: PORT });
+  await page.conductor.execute('main', 'play new --latency 1ms --disk-latency 1ms');
   await page.until(() => told.length > 0, SECOND);
   const first = await post('/v3/kv/put', '{"key":"YQ=="}');
   await page.until(() => first() !== '', 10 * SECOND);

@@ -63,7 +63,7 @@ export class Processes {
   readonly #started: ChildProcess[] = [];
   #shell: ChildProcessWithoutNullStreams | undefined;
 
-  /** Runs a program to its end, one at a time. A shell starts it: forking Node costs as much as all that etcdctl does. */
+  /** Runs a program to its end, one at a time. A shell starts it: forking Node costs as much as the program. */
   async run({ program, args, env, stdin }: Invocation): Promise<Outcome> {
     const shell = (this.#shell ??= spawn('sh', { cwd: this.#folder, env: ENVIRONMENT, detached: true }));
     if (stdin !== '') writeFileSync(join(this.#folder, INPUT), stdin);
