@@ -45,7 +45,8 @@ export const openWebkit: OpenBrowser = async (address) => {
   try {
     const said: unknown[] = await once(screen.child.stdio[3] ?? screen.child, 'data', { signal: AbortSignal.timeout(CALL_MILLIS) });
     const port = await freePort();
-    const env = { DISPLAY: `:${String(said[0]).trim()}` };
+    // Without a graphics card, imitating one takes more than all the rest.
+    const env = { DISPLAY: `:${String(said[0]).trim()}`, WEBKIT_DISABLE_COMPOSITING_MODE: '1', WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1' };
     // Its output goes nowhere: the driver waits when nobody reads it.
     ends.push(start('/usr/bin/WebKitWebDriver', ['--host=127.0.0.1', `--port=${port}`], { env }).end);
     const driver = `http://127.0.0.1:${port}`;
