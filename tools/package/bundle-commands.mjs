@@ -1,7 +1,7 @@
 /**
  * Bundles commands of `src/cli` with all that they need: for the package, and for tests that start them often, since
  * a start from the sources takes two seconds. `node tools/package/bundle-commands.mjs FOLDER NAME…` writes
- * FOLDER/NAME.mjs.
+ * a script of each name into the folder.
  */
 import { build } from 'vite';
 import { ROOT } from '../setup.mjs';
