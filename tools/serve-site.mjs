@@ -33,17 +33,9 @@ export function filesOf({ dir, base }) {
       response.writeHead(404, { 'content-type': 'text/plain' }).end('404 not found\n');
       return;
     }
-    // A browser that is told that a script has not changed keeps what it has compiled of it.
-    const { size, mtimeMs } = statSync(file);
-    const etag = `"${size}-${mtimeMs}"`;
-    if (request.headers['if-none-match'] === etag) {
-      response.writeHead(304).end();
-      return;
-    }
     response.writeHead(200, {
-      etag,
       'content-type': MEDIA_TYPES[extname(file)] ?? 'application/octet-stream',
-      'content-length': size,
+      'content-length': statSync(file).size,
       'cache-control': 'no-cache',
     });
     if (request.method === 'HEAD') response.end();

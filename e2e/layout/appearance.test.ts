@@ -124,8 +124,15 @@ test.describe('accessibility', () => {
 
   test('the page speaks Chinese', async ({ playground, page }) => {
     await playground.open();
+    const heights = (): Promise<readonly number[]> =>
+      page
+        .locator('.stage-tools .button, .panel-buttons .button')
+        .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().height));
+    const inEnglish = await heights();
     await page.getByRole('button', { name: 'Language: 中文' }).click();
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+    // Higher ones lose their lower edge to their row.
+    expect(await heights()).toEqual(inEnglish);
     await expect(page.getByRole('banner').getByRole('status')).toHaveAttribute('aria-label', /任期/);
     await page.reload();
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');

@@ -93,10 +93,10 @@ function clientStep(who: string, member: string | undefined, fact: FeedFact): st
       return `${who} 不是领导者，把请求转发给 ${fact.to}。`;
     case 'answered':
       return fact.ok
-        ? `${who} 响应${client(fact.client)}：已完成${fact.label === '' ? '' : `（${fact.label}）`}。`
-        : `${who} 响应${client(fact.client)}：出错，${fact.error}。`;
+        ? `${who} 响应${client(fact.client).trimEnd()}：已完成${fact.label === '' ? '' : `（${fact.label}）`}。`
+        : `${who} 响应${client(fact.client).trimEnd()}：出错，${fact.error}。`;
     case 'watch-fired':
-      return `${who} 通知${client(fact.client)}：${fact.events} 处变化，修订版本 ${fact.revision}。`;
+      return `${who} 通知${client(fact.client).trimEnd()}：${fact.events} 处变化，修订版本 ${fact.revision}。`;
     default:
       return undefined;
   }
