@@ -36,7 +36,8 @@ export function filesOf({ dir, base }) {
     response.writeHead(200, {
       'content-type': MEDIA_TYPES[extname(file)] ?? 'application/octet-stream',
       'content-length': statSync(file).size,
-      'cache-control': 'no-cache',
+      // As long as GitHub Pages allows, for files whose names change with their contents.
+      'cache-control': pathname.startsWith(`${base}assets/`) ? 'max-age=600' : 'no-cache',
     });
     if (request.method === 'HEAD') response.end();
     else createReadStream(file).pipe(response);

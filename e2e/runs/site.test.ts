@@ -42,10 +42,10 @@ test.describe('the built site', () => {
     expect(outcome.violations).toContain('connect-src');
   });
 
-  test('opens again without a network', async ({ page, context }) => {
+  test('opens again without a network', async ({ page }) => {
     await page.goto('./');
     await page.evaluate(async () => navigator.serviceWorker.ready.then((registration) => registration.active?.state));
-    await context.setOffline(true);
+    await new Playground(page).goOffline();
     await page.reload();
     await new Playground(page).waitForLeader();
   });

@@ -8,7 +8,7 @@ import { serveSite } from '../../tools/serve-site.mjs';
 test.use({ serviceWorkers: 'allow' });
 
 /** A published update reaches a visitor whose browser keeps the old site. */
-test('a kept site does not hold an update back, and works again without a network after it', async ({ page, context }) => {
+test('a kept site does not hold an update back, and works again without a network after it', async ({ page }) => {
   const dir = mkdtempSync(join(tmpdir(), 'site-'));
   cpSync('dist', dir, { recursive: true });
   const server = await serveSite({ dir, base: '/moved/here/', port: 0 });
@@ -46,7 +46,7 @@ test('a kept site does not hold an update back, and works again without a networ
       await page.goto(`http://127.0.0.1:${address.port}/moved/here/`);
       expect(await page.evaluate(async () => caches.keys())).toEqual(['etcd-playground-0123456789abcdef']);
     }).toPass({ timeout: 40_000 });
-    await context.setOffline(true);
+    await new Playground(page).goOffline();
     await page.reload();
     await expect(description).toHaveAttribute('content', 'newer');
     await expect(page.getByRole('main')).toBeVisible();

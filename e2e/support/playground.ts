@@ -251,6 +251,13 @@ export class Playground {
     }).toPass({ timeout: 30_000 });
   }
 
+  /** Takes the network away, and the browser's own cache: what opens now, the site has kept itself. */
+  async goOffline(): Promise<void> {
+    const context = this.page.context();
+    await context.setOffline(true);
+    await (await context.newCDPSession(this.page)).send('Network.clearBrowserCache');
+  }
+
   async setPace(label: string): Promise<void> {
     await this.page.getByLabel('Pace').selectOption({ label });
   }
