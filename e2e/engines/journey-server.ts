@@ -10,8 +10,6 @@ import { ROOT } from '../../tools/setup.mjs';
 export type Told =
   | { readonly type: 'step'; readonly name: string; readonly millis?: number | undefined }
   | { readonly type: 'done' }
-  /** The browser's database answers no more, as WebKit's may until the browser is ended. */
-  | { readonly type: 'hung' }
   | { readonly type: 'failed'; readonly message: string };
 
 export interface JourneyServer {

@@ -6,11 +6,14 @@ import type { Bytes } from '#kernel/bytes.ts';
 
 const STORE = 'records';
 
-/**
- * WebKit's database does not answer for a while after the same tab has left a page of this site: longer than this
- * nobody waits for it.
- */
+/** Longer than this nobody waits for a database that does not answer. */
 const ANSWER_MILLIS = 5000;
+
+/**
+ * WebKit neither finishes nor aborts a transaction whose worker ends just after `commit()`, and its database answers
+ * nobody from then on. Nothing but the browser's name tells of that.
+ */
+const hangsAfterCommit = (agent: string): boolean => agent.includes('AppleWebKit/') && !agent.includes('Chrome/');
 
 const opened = new Map<string, IDBPDatabase>();
 
@@ -35,7 +38,9 @@ export async function openRecords(folder: readonly string[]): Promise<Records> {
   const name = folder.join('/');
   const database = await inTime(openDatabase(name));
   opened.set(name, database);
+  const endsWithTab = hangsAfterCommit(navigator.userAgent);
   return {
+    endsWithTab,
     read: async () => {
       const { store } = database.transaction(STORE);
       const [names, values] = await Promise.all([store.getAllKeys(), store.getAll()]);
@@ -46,7 +51,7 @@ export async function openRecords(folder: readonly string[]): Promise<Records> {
       const { store, done } = transaction;
       for (const [key, bytes] of changes)
         void (bytes === undefined ? store.delete(key) : store.put(whole(bytes), key)).catch(() => undefined); // `done` says so too
-      transaction.commit(); // from here on the browser finishes it without this tab
+      if (!endsWithTab) transaction.commit(); // from here on the browser finishes it without this tab
       await done;
     },
     readFirstForm: () => readFiles([...folder, 'run']),

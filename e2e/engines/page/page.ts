@@ -70,9 +70,7 @@ async function comesBack(): Promise<void> {
   if (await isBack()) return;
   await step('the database did not answer');
   await visitor.reload();
-  if (await isBack()) return;
-  await tell({ type: 'hung' });
-  await new Promise(() => undefined); // this browser is ended
+  if (!(await isBack())) throw new Error('the database stays locked');
 }
 
 /** A reload leads to the same run. */

@@ -33,6 +33,18 @@ async function reload(storage: FakeStorage): Promise<StoredRun> {
 }
 
 describe('the stored run', () => {
+  it.each([
+    [false, ['saved']],
+    [true, ['written', 'saved']],
+  ])('is waited for only where a write ends with the tab: %s', async (endsWithTab, expected) => {
+    const order: string[] = [];
+    const write = () => new Promise((resolve) => setTimeout(resolve)).then(() => void order.push('written'));
+    const store = new RunStore(Object.assign(new FakeStorage(), { endsWithTab, write }), refused);
+    store.begin(spec);
+    await store.save();
+    expect([...order, 'saved']).toEqual(expected);
+  });
+
   it('comes back with its commands, its checkpoints and the present instant', async () => {
     const { storage, store } = await stored();
     store.commands(heals(2), false);

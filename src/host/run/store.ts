@@ -124,7 +124,7 @@ export class RunStore {
     this.#changes.set('engine', (from === undefined ? w : w.bytes(sealCheckpoint(from))).finish());
   }
 
-  /** Hands all that is new to the browser. */
+  /** Hands all that is new to the browser; from then on the end of the tab loses none of it. */
   async save(): Promise<void> {
     if (this.#isRefused) return;
     this.#encodeCommands();
@@ -140,6 +140,7 @@ export class RunStore {
     void writing.then(() => {
       this.#underWay = this.#underWay.filter((each) => each !== writing);
     });
+    if (this.#records.endsWithTab === true) await writing;
   }
 
   #refuse(error: unknown): void {

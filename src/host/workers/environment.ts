@@ -11,9 +11,11 @@ export interface Records {
   read(): Promise<ReadonlyMap<string, Bytes>>;
   /**
    * Makes all of these changes or none; undefined removes. Once this has been called the end of the tab does not stop
-   * it. Rejects where the browser refuses.
+   * it, unless {@link endsWithTab}. Rejects where the browser refuses.
    */
   write(changes: ReadonlyMap<string, Bytes | undefined>): Promise<void>;
+  /** A write that is under way when the tab ends is taken back. */
+  readonly endsWithTab?: boolean;
   /** The files in which the first release kept the run (version-1.ts); empty where there are none. */
   readFirstForm(): Promise<ReadonlyMap<string, Bytes>>;
   removeFirstForm(): Promise<void>;
