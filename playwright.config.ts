@@ -27,8 +27,8 @@ export default defineConfig({
   fullyParallel: true,
   forbidOnly: process.env['CI'] !== undefined,
   retries: 0,
-  // A test waits for the cluster's time for a part of its own.
-  workers: '150%',
+  // A page that waits for a processor plays on meanwhile: more of them at once make more work.
+  workers: '100%',
   // Against what hangs: each thing that a test waits for has its own limit, and a busy machine takes many times as long
   // for their sum.
   timeout: 180_000,
