@@ -1,7 +1,7 @@
 /** Runs one stage of `npm test`: what it prints goes to a file in `reports`; a stage that hangs is ended. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { createWriteStream, existsSync, readFileSync, rmSync } from 'node:fs';
+import { createWriteStream, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { getPriority, setPriority } from 'node:os';
 import { join } from 'node:path';
 import { ensureEtcd, ensureTestBrowser, ROOT } from './setup.mjs';
@@ -50,6 +50,16 @@ export async function endAll() {
   await Promise.all([...running].map(end));
 }
 
+function lowerPriority(pid) {
+  try {
+    setPriority(pid, Math.max(getPriority(), BACKGROUND_PRIORITY));
+    // Linux may share the processors between sessions first, and each script is one.
+    if (process.platform === 'linux') writeFileSync(`/proc/${pid}/autogroup`, String(BACKGROUND_PRIORITY));
+  } catch {
+    // It runs at the priority that it has.
+  }
+}
+
 /** Runs an npm script. @returns {Promise<string | undefined>} what went wrong */
 function run([script, ...args], { env, log, onOutput, background }) {
   return new Promise((resolve) => {
@@ -62,7 +72,7 @@ function run([script, ...args], { env, log, onOutput, background }) {
       detached: process.platform !== 'win32',
     });
     running.add(child);
-    if (background === true && child.pid !== undefined) setPriority(child.pid, Math.max(getPriority(), BACKGROUND_PRIORITY));
+    if (background === true && child.pid !== undefined) lowerPriority(child.pid);
     let hangs = false;
     const giveUp = () => {
       hangs = true;
