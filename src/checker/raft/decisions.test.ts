@@ -357,7 +357,7 @@ it('whoever says that it has a snapshot and keeps its log is stopped by etcd its
 });
 
 describe('a person who decides as the members would', () => {
-  it('leaves the trace of random runs with faults as it is without anybody', { timeout: 100_000 }, () => {
+  it('leaves the trace of random runs with faults as it is without anybody', () => {
     for (let seed = 1; seed <= 2; seed++) {
       const plan = seedPlan(seed, 3, 3_000_000, DEFAULT_MIX);
       const person = new Person(({ own }) => own.decision);
@@ -367,7 +367,7 @@ describe('a person who decides as the members would', () => {
     }
   });
 
-  it('is told what they really do, and why', { timeout: 100_000 }, () => {
+  it('is told what they really do, and why', () => {
     const events: TraceEvent[] = [];
     const asked: Question[] = [];
     const person = new Person((question) => void asked.push(question));
