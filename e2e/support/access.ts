@@ -23,12 +23,19 @@ export async function findings(page: Page, { part, rules }: Looked = {}): Promis
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html.slice(0, 160)).join(' | ')}`);
 }
 
+/** The page asks for the system's theme only as it starts, and its own button may lie under a dialog. */
+const showTheme = (page: Page, theme: 'light' | 'dark'): Promise<void> =>
+  page.evaluate((wanted) => {
+    document.documentElement.dataset['theme'] = wanted;
+    for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();
+  }, theme);
+
 /** The same in both themes; they differ in their colours alone, and so does what is asked. */
 export async function findingsInBothThemes(page: Page, part?: string): Promise<readonly string[]> {
   const looked = part === undefined ? {} : { part };
   const light = await findings(page, looked);
-  await page.emulateMedia({ colorScheme: 'dark' });
+  await showTheme(page, 'dark');
   const dark = await findings(page, { ...looked, rules: ['color-contrast'] });
-  await page.emulateMedia({ colorScheme: 'light' });
+  await showTheme(page, 'light');
   return [...light, ...dark.map((one) => `dark: ${one}`)];
 }
