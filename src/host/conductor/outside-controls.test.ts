@@ -50,11 +50,17 @@ it('a copy has the wanted ports, and all its keys for the first client', async (
   expect(await page.isReproducible()).toBe(true);
 });
 
-it('going back in time ends streams, and who dials again is served in the present', async () => {
+/** A cluster with a leader, and a client that watches the key `a`. */
+async function watching() {
   const { page, told, post } = await served();
   await page.until(() => told.length > 0, SECOND);
   const watched = await post('/v3/watch', '{"create_request":{"key":"YQ=="}}');
   await page.until(() => watched().includes('created') && page.leader !== undefined, 10 * SECOND);
+  return { page, told, post, watched };
+}
+
+it('going back in time ends streams, and who dials again is served in the present', async () => {
+  const { page, told, post, watched } = await watching();
   await page.conductor.pause();
   const { now } = page.frame;
   await page.conductor.seek(now / 2);
@@ -88,10 +94,7 @@ it('a call is answered when its answer is due, and the page is drawn no more oft
 });
 
 it('what clients did plays again from the middle of a call, and those that are gone end after it', async () => {
-  const { page, told, post } = await served();
-  await page.until(() => told.length > 0, SECOND);
-  const watched = await post('/v3/watch', '{"create_request":{"key":"YQ=="}}');
-  await page.until(() => watched().includes('created') && page.leader !== undefined, 10 * SECOND);
+  const { page, post } = await watching();
   const middle = page.frame.now;
   await page.tab.passExactly(SECOND);
   const answer = await post('/v3/kv/put', '{"key":"YQ=="}');
