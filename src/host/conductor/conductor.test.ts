@@ -378,6 +378,24 @@ describe('links and storage', () => {
     await refused.until(() => refused.frame.members.every((m) => m.life === 'up'), SECOND);
   });
 
+  it('records that the browser cannot read are told of and stay, and a cluster runs in memory', async () => {
+    const storage = (await withLeader()).storage.copy();
+    const before = new Map(storage.records);
+    storage.read = () => Promise.reject(new Error('no such file'));
+    const page = await boot(storage);
+    await page.until(() => page.leader !== undefined, 8 * SECOND);
+    expect(page.notices).toEqual([{ type: 'stored-run-broken', detail: 'Error: no such file' }]);
+    expect(storage.records).toEqual(before);
+  });
+
+  it('a start that fails before there is a run says so, and another run can begin', async () => {
+    const page = new Page(new FakeStorage());
+    Object.assign(page.tab.environment, { openStorage: () => Promise.reject(new Error('no way')) });
+    await expect(page.boot()).rejects.toThrow('no way');
+    await page.conductor.newRun({});
+    await page.until(() => page.leader !== undefined, 8 * SECOND);
+  });
+
   it('a browser that takes nothing more is told of, and a reload comes back to what it had taken', async () => {
     const page = await withLeader();
     await page.run('etcdctl put foo bar');

@@ -129,7 +129,8 @@ export class RunKeeper {
   }
 
   async #openStored(): Promise<LiveRun> {
-    const stored = (await this.#store?.load()) ?? { type: 'none' };
+    const unreadable = (error: unknown) => ({ type: 'broken', detail: String(error) }) as const;
+    const stored = (await this.#store?.load().catch(unreadable)) ?? { type: 'none' };
     if (this.#store === undefined || stored.type === 'none') return this.begin({});
     if (stored.type === 'run') {
       await this.#environment.loadCommands();

@@ -119,14 +119,18 @@ export class Session {
   async boot(options: BootOptions, onUpdate: (update: Update) => void | Promise<void>): Promise<void> {
     this.updates.onUpdate = onUpdate;
     if (options.newcomer === true) this.playback.welcome();
-    await this.turn(async () => {
-      const run = await this.keeper.open(options);
-      await this.#install(run);
-      // The first picture shows members that run.
-      if (this.#isRunning && run.played < 0 && (await run.playInstant())) await this.stops(run);
-    });
-    await this.environment.yieldToPage?.();
-    this.#schedule();
+    try {
+      await this.turn(async () => {
+        const run = await this.keeper.open(options);
+        await this.#install(run);
+        // The first picture shows members that run.
+        if (this.#isRunning && run.played < 0 && (await run.playInstant())) await this.stops(run);
+      });
+      await this.environment.yieldToPage?.();
+    } finally {
+      // Also after a failure: the visitor may begin another run.
+      this.#schedule();
+    }
   }
 
   async #install(run: LiveRun): Promise<void> {
@@ -265,6 +269,8 @@ export class Session {
       try {
         await act();
       } catch (error) {
+        // Notices go with the frame of a run: without one, only the caller can tell the page.
+        if (this.#run === undefined) throw error;
         this.#fail(error, { fatal: true });
       }
       await this.#push();
