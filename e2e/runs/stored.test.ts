@@ -114,6 +114,13 @@ test.describe('a start', FRESH_BROWSER, () => {
     await expect(page.getByText('The cluster is taking a long time to start.')).toBeHidden();
   });
 
+  test('whose worker never begins goes on with another one', async ({ playground, page }) => {
+    await page.route('**/conductor-worker*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }), { times: 1 });
+    await page.goto('./');
+    await expect(playground.member('etcd-3')).toBeVisible();
+    await expect.poll(() => page.workers().filter((worker) => worker.url().includes('conductor'))).toHaveLength(1);
+  });
+
   test('in a browser that is too old is a sentence', async ({ page }) => {
     await page.addInitScript(() => {
       Reflect.deleteProperty(Array.prototype, 'toSorted');

@@ -29,4 +29,5 @@ const replayer = {
 export type Replayer = typeof replayer;
 
 // What cannot be loaded is heard of as of a worker that did not start.
-expose(Object.assign(createConductor(browserEnvironment, reportError), replayer));
+const calls = Object.assign(createConductor(browserEnvironment, reportError), replayer);
+onmessage = ({ data: port }: MessageEvent<MessagePort>) => expose(calls, port);

@@ -3,17 +3,15 @@
 import { proxy, wrap } from 'comlink';
 import type { DecidedAnswer, ReplayedRun } from '#view/why/decided.ts';
 import type { Replayer } from '#worker/conductor-thread.ts';
-import { startEngine } from '#worker/open-conductor.ts';
+import { startEngine } from '#worker/start-engine.ts';
 
 /** @param onProgress hears how much of the replays is done, from 0 to 1 */
 export function findDecision(
   run: ReplayedRun,
   onProgress: (part: number) => void,
 ): { readonly answer: Promise<DecidedAnswer>; readonly end: () => void } {
-  const worker = startEngine();
-  const failure = new Promise<never>((_, reject) => {
-    worker.onerror = ({ message }) => reject(new Error(message || 'the engine could not be loaded'));
-  });
-  const answer = Promise.race([wrap<Replayer>(worker).findDecision(run, proxy(onProgress)), failure]);
-  return { answer: answer.finally(() => worker.terminate()), end: () => worker.terminate() };
+  const { port, lost, close } = startEngine();
+  const failure = lost.then((reason) => Promise.reject(new Error(reason)));
+  const answer = Promise.race([wrap<Replayer>(port).findDecision(run, proxy(onProgress)), failure]);
+  return { answer: answer.finally(close), end: close };
 }
