@@ -11,8 +11,9 @@ import type { Demand, Supply } from '#sim/hosts/demands.ts';
 import { browserEnvironment } from '#worker/browser-environment.ts';
 import type { HarnessAnswer, HarnessRequest, ScenarioAnswer } from './requests.ts';
 
-const createHost = (): NodeHost =>
-  inWorkers(new Members(browserEnvironment), () => new Promise((resolve) => browserEnvironment.after(10, resolve)));
+const environment = browserEnvironment(new AbortController().signal);
+
+const createHost = (): NodeHost => inWorkers(new Members(environment), () => new Promise((resolve) => environment.after(10, resolve)));
 
 /** Members of one instant work in parallel; their results are taken in the order of the members. */
 async function supplyFor(demand: Demand, host: NodeHost): Promise<Supply> {
@@ -60,11 +61,7 @@ function answer(request: HarnessRequest): Promise<ScenarioAnswer | LoadBench | r
     case 'scenario':
       return playFile(request.text);
     case 'load':
-      return benchLoad(
-        request.options,
-        () => Promise.resolve(request.workers ? createHost() : new Members(browserEnvironment)),
-        browserEnvironment.now,
-      );
+      return benchLoad(request.options, () => Promise.resolve(request.workers ? createHost() : new Members(environment)), environment.now);
     case 'contract':
       return playContract(() => Promise.resolve(createHost()));
   }

@@ -3,6 +3,6 @@
  * (tools/vite/early.ts).
  */
 
-import { openConductor } from '#worker/open-conductor.ts';
+import { startEngine } from '#worker/start-engine.ts';
 
-export const engine = openConductor();
+export const engine = startEngine();

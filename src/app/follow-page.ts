@@ -4,7 +4,7 @@ import { wordsOf } from '#ui/hooks/playground-context.ts';
 export const DARK_SYSTEM = window.matchMedia('(prefers-color-scheme: dark)');
 
 /** Keeps the document's language, title and theme with the state, and the theme with the system's. */
-export function followPage({ store, actions }: Playground): void {
+export function followPage({ store, actions }: Playground, listening: AddEventListenerOptions = {}): void {
   const apply = (): void => {
     const { language, theme, mode } = store.getState();
     document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
@@ -13,7 +13,7 @@ export function followPage({ store, actions }: Playground): void {
     document.title = wordsOf(language).name;
   };
   apply();
-  DARK_SYSTEM.addEventListener('change', ({ matches }) => actions.setSystemTheme(matches ? 'dark' : 'light'));
+  DARK_SYSTEM.addEventListener('change', ({ matches }) => actions.setSystemTheme(matches ? 'dark' : 'light'), listening);
   store.subscribe((state, before) => {
     if (state.language !== before.language || state.theme !== before.theme || state.mode !== before.mode) apply();
   });

@@ -29,8 +29,8 @@ function write(run: string | undefined): void {
   }
 }
 
-/** Keeps what changes from now on. */
-export function keepRunInTab({ store, actions }: Playground): void {
+/** Keeps what changes from now on, until the entry of the history is another one's. */
+export function keepRunInTab({ store, actions }: Playground, ended: AbortSignal): void {
   let isStale = false;
   let isWriting = false;
   /** Ends the rest between two writings. */
@@ -46,7 +46,7 @@ export function keepRunInTab({ store, actions }: Playground): void {
   };
   const follow = async (): Promise<void> => {
     isWriting = true;
-    while (isStale) {
+    while (isStale && !ended.aborted) {
       isStale = false;
       const begun = performance.now();
       await keep();

@@ -7,6 +7,7 @@ import type { WorkerPort } from '#host/workers/node-client.ts';
 import type { Program } from '#ctl/program.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { openRecords, removeRecords } from '#worker/stored-records.ts';
+import { workerPool } from '#worker/worker-pool.ts';
 import { workerPort } from '#worker/worker-port.ts';
 
 const ROOT = 'etcd-playground';
@@ -58,11 +59,11 @@ function takeLock(name: string): Promise<boolean> {
   });
 }
 
-async function openStorage(scope: string): Promise<Storage> {
+async function openStorage(scope: string, ended: AbortSignal): Promise<Storage> {
   const folder = folderOf(scope);
   try {
     if (!(await takeLock(folder.join('/')))) return { type: 'second-tab' };
-    return { type: 'owned', records: await openRecords(folder) };
+    return { type: 'owned', records: await openRecords(folder, ended) };
   } catch (error) {
     return { type: 'refused', detail: error instanceof Error ? `${error.name}: ${error.message}` : String(error) };
   }
@@ -92,6 +93,14 @@ function afterAll(run: () => void): () => void {
   };
 }
 
+function after(millis: number, run: () => void): () => void {
+  if (millis === 0) return afterAll(run);
+  const timer = setTimeout(run, millis);
+  return () => clearTimeout(timer);
+}
+
+const takeWorker = workerPool(newWorker, after);
+
 /** Filled when they have been loaded. */
 const programs: Record<string, Program> = {};
 let shell: Shell | undefined;
@@ -103,24 +112,24 @@ async function loadCommands(): Promise<void> {
   shell = SHELL;
 }
 
-export const browserEnvironment: Environment = {
+/** @param ended from then on no timer fires, no worker answers and nothing is stored: that ends a conductor */
+export const browserEnvironment = (ended: AbortSignal): Environment => ({
   now: () => performance.now() * 1000,
-  after: (millis, run) => {
-    if (millis === 0) return afterAll(run);
-    const timer = setTimeout(run, millis);
-    return () => clearTimeout(timer);
-  },
+  after: (millis, run) =>
+    after(millis, () => {
+      if (!ended.aborted) run();
+    }),
   yieldToPage: () => new Promise((resolve) => setTimeout(resolve, FIRST_PICTURE_MILLIS)),
   // Some browsers let only pages have workers.
-  spawn: 'Worker' in globalThis ? newWorker : undefined,
+  spawn: 'Worker' in globalThis ? () => takeWorker(ended) : undefined,
   programs,
   shell: () => present(shell, () => 'the shell has not been loaded'),
   loadCommands,
   memberKind: ETCD_KIND,
-  openStorage,
+  openStorage: (scope) => openStorage(scope, ended),
   deleteStored,
   newSeed: () => {
     const [word = 1] = crypto.getRandomValues(new Uint32Array(1));
     return word % 1_000_000;
   },
-};
+});

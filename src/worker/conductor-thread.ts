@@ -28,6 +28,13 @@ const replayer = {
 } satisfies BesideConductor;
 export type Replayer = typeof replayer;
 
-// What cannot be loaded is heard of as of a worker that did not start.
-const calls = Object.assign(createConductor(browserEnvironment, reportError), replayer);
-onmessage = ({ data: port }: MessageEvent<MessagePort>) => expose(calls, port);
+let present: AbortController | undefined;
+
+// Each port gets a conductor of its own, in the place of the one before.
+onmessage = ({ data: port }: MessageEvent<MessagePort>) => {
+  present?.abort();
+  present = new AbortController();
+  present.signal.addEventListener('abort', () => port.close());
+  // What cannot be loaded is heard of as of a worker that did not start.
+  expose(Object.assign(createConductor(browserEnvironment(present.signal), reportError), replayer), port);
+};

@@ -4,9 +4,14 @@ import { decodeRequest, encodeReply } from '#host/workers/node-message.ts';
 import { NodeRuntime } from '#host/workers/node-runtime.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 
-const runtime = new NodeRuntime(ETCD_KIND);
+let runtime = new NodeRuntime(ETCD_KIND);
 
 onmessage = (event: MessageEvent<ArrayBuffer>) => {
+  // It waits for another member (worker-pool.ts).
+  if (event.data.byteLength === 0) {
+    runtime = new NodeRuntime(ETCD_KIND);
+    return;
+  }
   const { number, request } = decodeRequest(new Uint8Array(event.data));
   const reply = encodeReply(number, runtime.handle(request));
   postMessage(reply.buffer, { transfer: [reply.buffer] });

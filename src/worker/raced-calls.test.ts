@@ -15,7 +15,7 @@ afterEach(() => {
 });
 
 /** An object behind a message channel, as one in a worker is. */
-function far(): { readonly other: Other; readonly die: (reason: string) => void } {
+function far(ended = new AbortController().signal): { readonly other: Other; readonly die: (reason: string) => void } {
   const { port1, port2 } = new MessageChannel();
   ports.push(port1, port2);
   const other: Other = {
@@ -36,7 +36,7 @@ function far(): { readonly other: Other; readonly die: (reason: string) => void 
     die = (reason) => reject(new Error(reason));
   });
   death.catch(() => undefined);
-  return { other: racedCalls<Other>(wrap<Other>(port1), death), die };
+  return { other: racedCalls<Other>(wrap<Other>(port1), death, ended), die };
 }
 
 describe('calls to another thread', () => {
@@ -60,6 +60,19 @@ describe('calls to another thread', () => {
     die('out of memory');
     await expect(waiting).rejects.toThrow('out of memory');
     await expect(other.forever()).rejects.toThrow('out of memory');
+  });
+
+  it('are neither answered nor called back once the caller has ended', async () => {
+    const caller = new AbortController();
+    const { other, die } = far(caller.signal);
+    const heard: unknown[] = [];
+    const hear = async (what: unknown): Promise<number> => heard.push(what);
+    other.tell(['a'], hear).then(hear, hear);
+    caller.abort();
+    await new Promise((resolve) => ports[0]?.addEventListener('message', resolve));
+    die('out of memory');
+    await new Promise((resolve) => setTimeout(resolve));
+    expect(heard).toEqual([]);
   });
 
   it('have a face that can be handed on by a promise', async () => {

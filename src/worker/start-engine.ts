@@ -4,8 +4,8 @@
 const SECOND_TRY_MILLIS = 4000;
 
 export interface StartedEngine {
-  /** What is posted before a worker has begun waits here. */
-  readonly port: MessagePort;
+  /** Gives the port of a new conductor, and ends the one before. What is posted waits until a worker has begun. */
+  readonly connect: () => MessagePort;
   /** Resolves, never rejects, when the worker dies; with the reason. */
   readonly lost: Promise<string>;
   /** Ends the worker: what was asked of it is neither answered nor refused. */
@@ -14,11 +14,12 @@ export interface StartedEngine {
 
 /**
  * In Chromium a worker that is made just after a navigation sometimes never begins, without an error. The network may
- * also just be slow, so the first worker stays until one of the two has begun. That one gets the port.
+ * also just be slow, so the first worker stays until one of the two has begun.
  */
 export function startEngine(): StartedEngine {
-  const { port1, port2 } = new MessageChannel();
   const workers: Worker[] = [];
+  let begin = (_worker: Worker): void => undefined;
+  const begun = new Promise<Worker>((resolve) => (begin = resolve));
   let lose = (_reason: string): void => undefined;
   const lost = new Promise<string>((resolve) => (lose = resolve));
   const secondTry = setTimeout(start, SECOND_TRY_MILLIS);
@@ -36,7 +37,7 @@ export function startEngine(): StartedEngine {
     workers.push(worker);
     worker.onmessage = () => {
       endAllBut(worker);
-      worker.postMessage(port2, [port2]);
+      begin(worker);
     };
     worker.onerror = ({ message }) => {
       endAllBut(worker);
@@ -44,7 +45,13 @@ export function startEngine(): StartedEngine {
     };
   }
 
-  port1.onmessageerror = () => lose('a message of the engine could not be read');
+  function connect(): MessagePort {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessageerror = () => lose('a message of the engine could not be read');
+    void begun.then((worker) => worker.postMessage(port2, [port2]));
+    return port1;
+  }
+
   start();
-  return { port: port1, lost, close: () => endAllBut(undefined) };
+  return { connect, lost, close: () => endAllBut(undefined) };
 }

@@ -33,11 +33,13 @@ function inTime<T>(answer: Promise<T>): Promise<T> {
 /**
  * @param folder where the first release kept the same, from the root of the origin private file system. Rejects where
  * the browser refuses
+ * @param ended closes the database, once what was handed to it is written
  */
-export async function openRecords(folder: readonly string[]): Promise<Records> {
+export async function openRecords(folder: readonly string[], ended: AbortSignal): Promise<Records> {
   const name = folder.join('/');
   const database = await inTime(openDatabase(name));
   opened.set(name, database);
+  ended.addEventListener('abort', () => database.close());
   const endsWithTab = hangsAfterCommit(navigator.userAgent);
   return {
     endsWithTab,

@@ -14,7 +14,7 @@ export interface FrameTicker {
 export const reducedMotion = (): MediaQueryList => window.matchMedia('(prefers-reduced-motion: reduce)');
 
 /** A loop that runs only while time passes: a paused page asks the browser for no frames. */
-export function createFrameTicker(clock: VirtualClock): FrameTicker {
+export function createFrameTicker(clock: VirtualClock, ended?: AbortSignal): FrameTicker {
   const listeners = new Set<() => void>();
   const reduced = reducedMotion();
   let now = 0;
@@ -26,6 +26,7 @@ export function createFrameTicker(clock: VirtualClock): FrameTicker {
     isRequested = true;
   };
   const tick = (): void => {
+    if (ended?.aborted === true) return;
     isRequested = false;
     // A frame of the conductor that is just due should come first, and be the only step.
     if (clock.moves() && reduced.matches) timer = window.setTimeout(request, 1.2 * REDUCED_MOTION_MILLIS);

@@ -1,6 +1,6 @@
 /** The page's side: finds out when an outcome was decided, in an engine of its own, which can be ended at any time. */
 
-import { proxy, wrap } from 'comlink';
+import { proxy, releaseProxy, wrap } from 'comlink';
 import type { DecidedAnswer, ReplayedRun } from '#view/why/decided.ts';
 import type { Replayer } from '#worker/conductor-thread.ts';
 import { startEngine } from '#worker/start-engine.ts';
@@ -10,8 +10,13 @@ export function findDecision(
   run: ReplayedRun,
   onProgress: (part: number) => void,
 ): { readonly answer: Promise<DecidedAnswer>; readonly end: () => void } {
-  const { port, lost, close } = startEngine();
+  const { connect, lost, close } = startEngine();
   const failure = lost.then((reason) => Promise.reject(new Error(reason)));
-  const answer = Promise.race([wrap<Replayer>(port).findDecision(run, proxy(onProgress)), failure]);
-  return { answer: answer.finally(close), end: close };
+  const replayer = wrap<Replayer>(connect());
+  const answer = Promise.race([replayer.findDecision(run, proxy(onProgress)), failure]).finally(() => {
+    // Held until here: comlink closes the port of a proxy that is collected, also in the middle of a call.
+    replayer[releaseProxy]();
+    close();
+  });
+  return { answer, end: close };
 }

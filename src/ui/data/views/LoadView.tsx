@@ -1,23 +1,20 @@
 /** The load generator: its settings, and what its clients feel. */
 
-import { useState, type JSX, type SubmitEvent } from 'react';
+import type { JSX, SubmitEvent } from 'react';
 import { Fold } from '#ui/data/parts/Fold.tsx';
 import { LoadCharts, LoadTotals } from '#ui/data/LoadFigures.tsx';
 import { LOAD_PRESETS, LoadForm, loadLine, type LoadSettings } from '#ui/data/LoadSettings.tsx';
 import { RunLine } from '#ui/data/parts/RunLine.tsx';
 import { useData, useDataWords, useLines } from '#ui/data/parts/use-data.ts';
+import { keptState } from '#ui/data/parts/use-kept.ts';
 
-/** The settings survive a change of the view: they belong to the page, not to the run. */
-let kept: LoadSettings = LOAD_PRESETS.mixed;
+const useSettings = keptState<LoadSettings>(LOAD_PRESETS.mixed);
 
 export function LoadView(): JSX.Element {
   const words = useDataWords();
   const { run, last } = useLines('load');
-  const [settings, setSettingsState] = useState(kept);
-  const set = (changed: Partial<LoadSettings>): void => {
-    kept = { ...settings, ...changed };
-    setSettingsState(kept);
-  };
+  const [settings, setSettings] = useSettings();
+  const set = (changed: Partial<LoadSettings>): void => setSettings({ ...settings, ...changed });
   const traffic = useData({ type: 'traffic' }, 'time');
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();

@@ -1,12 +1,13 @@
 /** Builds a transaction, shows what etcdctl would read, runs it, and lights the branch that was taken. */
 
-import { useState, type JSX } from 'react';
+import type { JSX } from 'react';
 import { gatewayLine, needsGateway, parseGatewayTxn } from '#view/data/txn-json.ts';
 import { parseTxnResult, txnInput, txnLine, type Txn } from '#view/data/txn-text.ts';
 import { outputText } from '#store/terminal/terminal-history.ts';
 import { MemberSelect } from '#ui/data/parts/MemberSelect.tsx';
 import { TxnLists } from '#ui/data/TxnLists.tsx';
 import { useDataMember, useDataWords, useLines } from '#ui/data/parts/use-data.ts';
+import { keptState } from '#ui/data/parts/use-kept.ts';
 import { useActions } from '#ui/hooks/playground-context.ts';
 
 const PRESETS: Readonly<Record<'create' | 'cas' | 'guard', Txn>> = {
@@ -27,16 +28,14 @@ const PRESETS: Readonly<Record<'create' | 'cas' | 'guard', Txn>> = {
   },
 };
 
-/** The builder survives a change of the view: it belongs to the page, not to the run. */
-let kept: Txn = PRESETS.create;
+const useTxn = keptState(PRESETS.create);
 
 export function TxnView(): JSX.Element {
   const words = useDataWords();
   const { clearRuns } = useActions();
   const { etcdctl, run, last } = useLines('txn');
-  const [txn, setTxnState] = useState(kept);
+  const [txn, setTxnState] = useTxn();
   const setTxn = (next: Txn): void => {
-    kept = next;
     setTxnState(next);
     // What another transaction said is no answer to this one.
     clearRuns('txn');

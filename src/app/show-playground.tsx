@@ -1,0 +1,124 @@
+/** Makes the playground of the page's address over a conductor, and draws it. */
+
+import { StrictMode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { createPlayground } from '#store/playground.ts';
+import { App } from '#ui/App.tsx';
+import { createFrameTicker, reducedMotion } from '#ui/hooks/frame-ticker.ts';
+import { PlaygroundContext } from '#ui/hooks/playground-context.ts';
+import { findDecision } from '#worker/questions/find-decision.ts';
+import { judgeHistory } from '#worker/questions/judge-history.ts';
+import { readIncident } from '#worker/questions/read-incident.ts';
+import { readSnapshot } from '#worker/questions/read-snapshot.ts';
+import { judgeDrawing } from '#worker/questions/judge-drawing.ts';
+import { openConductor } from '#worker/open-conductor.ts';
+import { attachCluster } from '#app/attach-cluster.ts';
+import { beginWithCopy } from '#app/copy-of-cluster.ts';
+import { engine } from '#app/engine.ts';
+import { DARK_SYSTEM, followPage } from '#app/follow-page.ts';
+import { followLessonAddress } from '#app/lesson-address.ts';
+import { lessonFiles } from '#app/lesson-files.ts';
+import { carryClients } from '#app/outside-clients.ts';
+import { localPreferences } from '#app/local-preferences.ts';
+import { keepRunInTab, runOfTab } from '#app/run-of-tab.ts';
+
+/** One for all: a reaction of each playground to the pending promise would keep them in memory. */
+let tellLoss = (_reason: string): void => undefined;
+void engine.lost.then((reason) => tellLoss(reason));
+
+async function copyText(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** The tab is opened while the click still counts: later a browser would take it for an advertisement. */
+function openTab(address: Promise<string>): void {
+  const tab = window.open('about:blank', '_blank');
+  void address.then(
+    (found) => tab?.location.replace(found),
+    () => tab?.close(),
+  );
+}
+
+/** The worker of a question ends with the playground that asked it. */
+function until<A extends readonly unknown[], T extends { readonly end: () => void }>(
+  ended: AbortSignal,
+  ask: (...args: A) => T,
+): (...args: A) => T {
+  return (...args) => {
+    const asked = ask(...args);
+    ended.addEventListener('abort', asked.end);
+    return asked;
+  };
+}
+
+/** Another link in the address ends it and shows another, in the same engine: its code is compiled already. */
+export function showPlayground(place: HTMLElement): void {
+  const shown = new AbortController();
+  const { signal } = shown;
+  const conductor = openConductor(engine, signal);
+  const parameters = new URLSearchParams(location.search);
+  const secret = parameters.get('clients');
+  const clientPort = Number(parameters.get('client-port')) || undefined;
+  const playground = createPlayground({
+    clientPort,
+    conductor,
+    storage: localPreferences(),
+    languages: navigator.languages,
+    prefersDark: DARK_SYSTEM.matches,
+    judgeDrawing: until(signal, judgeDrawing),
+    findDecision: until(signal, findDecision),
+    judgeHistory: until(signal, judgeHistory),
+    readSnapshot: until(signal, readSnapshot),
+    attach: secret === null ? undefined : (query) => attachCluster(secret, query),
+    readIncident: until(signal, readIncident),
+    lessons: lessonFiles,
+    wall: () => performance.now(),
+    copy: copyText,
+    addressWith: (fragment) => `${location.origin}${location.pathname}#${fragment}`,
+    openTab,
+  });
+  const embedded = parameters.has('embed');
+  if (embedded) playground.actions.setMode('embed');
+  followPage(playground, { signal });
+  const context = { playground, ticker: createFrameTicker(playground.clock, signal) };
+  const root = createRoot(place);
+  root.render(
+    <StrictMode>
+      <PlaygroundContext value={context}>
+        <App />
+      </PlaygroundContext>
+    </StrictMode>,
+  );
+  tellLoss = playground.actions.fail;
+  const linked = location.hash.slice(1);
+  const fragment = embedded ? linked : (runOfTab() ?? linked);
+  if (!embedded) keepRunInTab(playground, signal);
+  beginWithCopy(playground);
+  playground.actions.open({ fragment, scope: parameters.get('scope') ?? '', forgets: embedded });
+  const motion = reducedMotion();
+  if (motion.matches) playground.actions.setReducedMotion(true);
+  motion.addEventListener('change', ({ matches }) => playground.actions.setReducedMotion(matches), { signal });
+  followLessonAddress(playground);
+  const hasClients = secret === null ? () => false : carryClients(conductor, secret, clientPort);
+  const update = (): void => playground.actions.setUpdateReady(true);
+  // The script that keeps the site may have found it before this one ran.
+  if (document.documentElement.dataset['update'] === 'ready') update();
+  window.addEventListener('site-update', update, { signal });
+  // Programs outside talk to the cluster from another window.
+  const tellVisible = (): void => playground.actions.setVisible(document.visibilityState === 'visible' || hasClients());
+  document.addEventListener('visibilitychange', tellVisible, { signal });
+  const openLink = (): void => {
+    const { phase, updateReady } = playground.store.getState();
+    shown.abort();
+    // The engine may be lost, still opening its storage, outdated, or connected to client ports.
+    if (phase !== 'ready' || updateReady || secret !== null) return location.reload();
+    root.unmount();
+    showPlayground(place);
+  };
+  window.addEventListener('hashchange', openLink, { signal });
+}
