@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
 import { HARNESS_PORT, HARNESS_URL } from './e2e/support/ask-harness.ts';
-import { COMMANDS } from './e2e/support/served-page.ts';
+import { COMMANDS } from './e2e/support/commands.ts';
 import { CHROMIUM_FLAGS, SAME_PICTURES } from './src/cli/measure/chromium-flags.ts';
 
 /** `npm test` names the browser that it found or fetched; alone, Playwright takes the system's Chromium or its own. */
@@ -67,7 +67,7 @@ export default defineConfig({
   webServer: [
     {
       name: 'site',
-      command: `node tools/package/bundle-commands.mjs ${COMMANDS} etcd-playground && node tools/serve-site.mjs --port ${PORT}`,
+      command: `node tools/package/bundle-commands.mjs ${COMMANDS} etcd-playground scenario chaos chaos/seed-worker && node tools/serve-site.mjs --port ${PORT}`,
       url: `http://127.0.0.1:${PORT}/etcd-playground/`,
       timeout: 180_000,
     },

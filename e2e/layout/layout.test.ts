@@ -33,8 +33,6 @@ const FEW = standing(3);
 const MANY = standing(5);
 
 async function open(page: Page, link: string): Promise<void> {
-  // Another link alone would not load the page anew.
-  await page.goto('about:blank');
   await page.goto(`./#${link}`);
   await expect(page.locator('.tape-slider[aria-valuetext^="3.000"]')).toBeVisible({ timeout: 60_000 });
 }
@@ -87,6 +85,14 @@ for (const [width, height] of SIZES) {
   });
 }
 
+test('a window that is made low shows the whole ring and the log of every member', async ({ page, playground }) => {
+  await playground.openCluster(7);
+  await playground.openPanel('Log');
+  await page.setViewportSize({ width: 1280, height: 600 });
+  await expect(page.locator('.log-names li').nth(2)).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('region', { name: 'Stage' })).toBeInViewport({ ratio: 1 });
+});
+
 for (const [width, height] of [
   [1280, 800],
   [1440, 900],
@@ -94,8 +100,8 @@ for (const [width, height] of [
   test.describe(`a room that looks at ${width} × ${height}`, () => {
     test.use({ viewport: { width, height } });
 
-    test('sees the whole ring, whatever else is open', async ({ page }) => {
-      for (const link of [FEW, MANY]) {
+    for (const [members, link] of Object.entries({ three: FEW, five: MANY })) {
+      test(`sees the whole ring of ${members}, whatever else is open`, async ({ page }) => {
         await open(page, link);
         await press(page, 'w');
         await expect(page.locator('.room-leave')).toBeVisible();
@@ -103,9 +109,7 @@ for (const [width, height] of [
         await press(page, 'l');
         await expect(page.locator('.log-card')).toHaveCount(1);
         await expectNoFaults(page, 'the ring and the log');
-        await press(page, 'l');
-        await page.keyboard.press('Escape');
-      }
-    });
+      });
+    }
   });
 }

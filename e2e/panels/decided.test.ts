@@ -21,6 +21,8 @@ test('an election was decided by the death of the leader, and by the timeouts th
   await expect(answer.getByRole('heading')).toHaveText(/^etcd-\d won the election of term 3$/);
   // The cluster is there all the while.
   await expect(playground.member(leader)).toBeVisible();
+  // The way back of the answer is no garbage.
+  await page.requestGC();
   const death = answer.getByRole('listitem').filter({ hasText: 'play kill leader' });
   await expect(death).toContainText('Before it 0% of the replays end this way, after it 100%.', { timeout: 120_000 });
   await expect(answer.getByRole('table', { name: 'with all that was done later' })).toBeAttached();

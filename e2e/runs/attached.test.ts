@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { ETCD_RELEASES } from '#server/testing/etcd-releases.ts';
 import { startEtcd, type RealEtcd } from '#server/testing/real-etcd.ts';
 import { findingsInBothThemes } from '../support/access.ts';
-import { endServing, servePage } from '../support/served-page.ts';
+import { endServing, servePage } from '../support/commands.ts';
 
 let etcd: RealEtcd;
 let address: string;

@@ -11,7 +11,10 @@ import { ETCDCTL_RELEASES } from '#server/testing/etcd-releases.ts';
 import { GrpcClient } from '#server/testing/grpc-client.ts';
 import { textFromTab } from '#sim/outside/wire.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
-import { endServing, servePage } from '../support/served-page.ts';
+import { endServing, servePage } from '../support/commands.ts';
+import { LOADS_PAGE } from '../support/shared-tab.ts';
+
+test.use(LOADS_PAGE);
 
 let stopStarted: (() => Promise<void>) | undefined;
 

@@ -16,8 +16,8 @@ async function damage(page: Page): Promise<void> {
   });
 }
 
-test.describe('damage', FRESH_BROWSER, () => {
-  test('to the stored run is said plainly, and nothing goes before the visitor says so', async ({ playground, page }) => {
+test.describe('damage', () => {
+  test('to the stored run is said plainly, and nothing goes before the visitor says so', FRESH_BROWSER, async ({ playground, page }) => {
     await playground.open();
     await playground.request('put', 'foo', { value: 'bar' });
     await expect(playground.answers).toContainText('OK');

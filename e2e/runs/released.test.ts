@@ -3,8 +3,10 @@ import { unpack, type StoredFiles } from '#host/testing/packed-files.ts';
 import { concatBytes, fromUtf8 } from '#kernel/bytes.ts';
 import { decodeRunSpec, encodeRunSpec, seal, unseal } from '../support/engine.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
-import { FRESH_BROWSER } from '../support/shared-tab.ts';
+import { FRESH_BROWSER, LOADS_PAGE } from '../support/shared-tab.ts';
 import { leavePlayground, writeStorage } from '../released/storage.ts';
+
+test.use(LOADS_PAGE);
 
 const released = (file: string): Buffer => readFileSync(new URL(`../released/version-1/${file}`, import.meta.url));
 

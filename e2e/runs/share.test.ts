@@ -4,7 +4,6 @@ import type { Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { findings } from '../support/access.ts';
 import { expect, Playground, test } from '../support/playground.ts';
-import { FRESH_BROWSER } from '../support/shared-tab.ts';
 import { standingLink } from '../support/standing-link.ts';
 
 /** Clicks, and reads the file that the page saves. */
@@ -14,16 +13,12 @@ async function savedBy(page: Page, button: string): Promise<{ readonly name: str
 }
 
 /** What the page put on the clipboard last. */
-const copied = (page: Page): Promise<string | undefined> => page.evaluate(() => (globalThis as { copied?: string }).copied);
+const copied = (page: Page): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
 
-test.describe('sharing', FRESH_BROWSER, () => {
+test.describe('sharing', () => {
   let instant = 0;
   test.beforeEach(async ({ playground, page }) => {
-    await page.addInitScript(() => {
-      Object.defineProperty(navigator.clipboard, 'writeText', {
-        value: (text: string) => ((globalThis as { copied?: string }).copied = text),
-      });
-    });
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await playground.open();
     await playground.request('put', 'foo', { value: 'bar' });
     await expect(playground.answers).toContainText('OK');
@@ -91,13 +86,34 @@ test.describe('sharing', FRESH_BROWSER, () => {
     await expect(page.getByText('Copied.')).toBeVisible();
     const context = await browser.newContext(baseURL === undefined ? {} : { baseURL });
     const other = new Playground(await context.newPage());
-    await other.page.goto((await copied(page)) ?? '');
+    await other.page.goto(await copied(page));
     await expect.poll(async () => other.seconds(), { timeout: 20_000 }).toBeCloseTo(instant, 2);
     await expect(other.page.getByRole('tab', { name: 'Safety' })).toHaveAttribute('aria-selected', 'true');
     await other.page.waitForTimeout(300);
     expect(await other.seconds()).toBeCloseTo(instant, 2);
     await context.close();
   });
+});
+
+test('another link in the address opens without a reload, and the way back leads to the stored cluster', async ({ page, playground }) => {
+  await playground.open();
+  await expect(await playground.request('put', 'foo', { value: 'mine' })).toContainText('OK');
+  const loadedAt = await page.evaluate(() => performance.timeOrigin);
+  const link = standingLink(newRunSpec(7, { ...defaultRunOptions(), nodes: 5 }), 2_000_000, {});
+  await page.goto(`${page.url()}#${link}`);
+  await expect(playground.runLine).toContainText('5 members · seed 7 ');
+  await expect.poll(() => playground.seconds()).toBe(2);
+  await page.keyboard.press('b');
+  await expect.poll(() => page.evaluate(() => JSON.stringify(history.state))).toContain('bookmarks');
+
+  await page.goBack();
+  await expect(page.getByText('You are back where you were')).toBeVisible();
+  await expect(await playground.request('get', 'foo')).toContainText('mine');
+  await page.goForward();
+  await expect(page.getByRole('button', { name: /1 bookmark/ })).toBeVisible();
+  // The conductor and these five members: none of the stored cluster is left.
+  await expect.poll(() => page.workers().length).toBeLessThanOrEqual(6);
+  expect(await page.evaluate(() => performance.timeOrigin)).toBe(loadedAt);
 });
 
 test('a reload keeps a run from a link with its bookmarks, and a scenario that was opened here', async ({ page, playground }) => {

@@ -1,5 +1,7 @@
 import { expect, Playground, test } from '../support/playground.ts';
-import { FRESH_BROWSER } from '../support/shared-tab.ts';
+import { FRESH_BROWSER, LOADS_PAGE } from '../support/shared-tab.ts';
+
+test.use(LOADS_PAGE);
 
 /** What a reload, a second tab and a browser without files do to the cluster. */
 test.describe('the stored cluster', () => {

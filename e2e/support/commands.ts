@@ -1,12 +1,12 @@
-/** The command `etcd-playground`, started for a test. */
-import { spawn, type ChildProcess } from 'node:child_process';
+/** Commands of the project, started for a test. */
+import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 
-/** Where it is bundled before the tests begin. */
+/** Where they are bundled before the tests begin. */
 export const COMMANDS = 'node_modules/.cache/commands';
 
 const commands: ChildProcess[] = [];
 
-/** Starts the command on a free port. @returns the address that it prints, with its secret */
+/** Starts `etcd-playground` on a free port. @returns the address that it prints, with its secret */
 export function servePage(...args: readonly string[]): Promise<string> {
   const command = spawn(process.execPath, [`${COMMANDS}/etcd-playground.mjs`, '--no-open', '--port', '0', ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -25,4 +25,19 @@ export function servePage(...args: readonly string[]): Promise<string> {
 
 export function endServing(): void {
   for (const command of commands.splice(0)) command.kill('SIGTERM');
+}
+
+/** Runs a command to its end. @returns what it printed @throws Error if it fails */
+export function runCommand(name: 'chaos' | 'scenario', ...args: readonly string[]): string {
+  const { stdout, stderr, status } = spawnSync(process.execPath, [`${COMMANDS}/${name}.mjs`, ...args], { encoding: 'utf8' });
+  if (status !== 0) throw new Error(`${name} ended with ${status}: ${stdout}${stderr}`);
+  return stdout;
+}
+
+/** The hash of a scenario played in Node, in one thread, without a page. */
+export function hashInNode(file: string, ...args: readonly string[]): string {
+  const printed = runCommand('scenario', file, '--hash', ...args);
+  const hash = /^trace sha256 ([0-9a-f]{64})$/.exec(printed.trimEnd().split('\n').at(-1) ?? '')?.[1];
+  if (hash === undefined) throw new Error(`no hash in the last line of: ${printed}`);
+  return hash;
 }
