@@ -18,6 +18,13 @@ export function compareBytes(a: Bytes, b: Bytes): number {
 
 export const equalBytes = (a: Bytes, b: Bytes): boolean => a.length === b.length && compareBytes(a, b) === 0;
 
+/** V8 keeps arrays up to this size in the JavaScript heap. A view of one moves it out, which costs more than a copy. */
+const IN_HEAP_BYTES_MAX = 64;
+
+/** The bytes in [from, to), to be read only: a view or a copy, whichever is cheaper. */
+export const partOf = (bytes: Bytes, from: number, to: number): Bytes =>
+  bytes.length <= IN_HEAP_BYTES_MAX ? bytes.slice(from, to) : bytes.subarray(from, to);
+
 export function concatBytes(parts: readonly Bytes[]): Bytes {
   let length = 0;
   for (const p of parts) length += p.length;
@@ -44,6 +51,28 @@ export const utf8 = (text: string): Bytes => encoded(text, false);
 
 /** Decodes UTF-8; every malformed byte becomes U+FFFD. */
 export const fromUtf8 = (bytes: Bytes): string => decoded(bytes, false);
+
+/** The same of the bytes in [from, to). ASCII, which nearly all is, needs no view of them. */
+export function fromUtf8Between(bytes: Bytes, from: number, to: number): string {
+  for (let i = from; i < to; i++) if ((bytes[i] ?? 0) >= 0x80) return fromUtf8(bytes.subarray(from, to));
+  return fromLatin1(bytes, from, to);
+}
+
+/** Lists of arguments by their length, used again: spreading a typed array takes several times as long. */
+const UNITS: number[][] = [];
+const UNITS_MAX = 256;
+
+/** The bytes in [from, to) as one UTF-16 unit each. */
+export function fromLatin1(bytes: Bytes, from: number, to: number): string {
+  let text = '';
+  for (let at = from; at < to; at += UNITS_MAX) {
+    const length = Math.min(to - at, UNITS_MAX);
+    const units = (UNITS[length] ??= Array.from({ length }, () => 0));
+    for (let i = 0; i < length; i++) units[i] = bytes[at + i] ?? 0;
+    text += String.fromCharCode.apply(null, units);
+  }
+  return text;
+}
 
 /**
  * Bytes as a text that {@link bytesOfText} makes the same bytes of. One that belongs to no character is kept as the

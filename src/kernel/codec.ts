@@ -3,7 +3,8 @@
  * length-prefixed bytes. Reading past the end or a malformed varint throws {@link DecodeError}; nothing else does.
  */
 
-import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#kernel/bytes.ts';
+import { EMPTY_BYTES, fromUtf8Between, utf8, type Bytes } from '#kernel/bytes.ts';
+import { crc32c } from '#kernel/crc32c.ts';
 
 /** Stored or received bytes that are not what their format says. */
 export class DecodeError extends Error {
@@ -28,13 +29,18 @@ export function readForm(r: Reader, what: string, { oldest, newest }: { readonly
 const FIXED_BYTES = new Uint8Array(8);
 const FIXED = new DataView(FIXED_BYTES.buffer);
 
+/** So many bytes are copied faster by a loop than by a call of `set`. */
+const LOOP_BYTES_MAX = 16;
+
 /** Appends values to a growing buffer. */
 export class Writer {
   #buffer: Uint8Array<ArrayBuffer>;
+  #capacity = 0;
   #length = 0;
 
   constructor(capacity = 256) {
     this.#buffer = new Uint8Array(capacity);
+    this.#capacity = capacity;
   }
 
   get length(): number {
@@ -42,12 +48,16 @@ export class Writer {
   }
 
   #reserve(more: number): void {
-    if (this.#length + more <= this.#buffer.length) return;
-    let capacity = this.#buffer.length * 2;
+    if (this.#length + more > this.#capacity) this.#grow(more);
+  }
+
+  #grow(more: number): void {
+    let capacity = this.#capacity * 2;
     while (capacity < this.#length + more) capacity *= 2;
     const next = new Uint8Array(capacity);
     next.set(this.#buffer);
     this.#buffer = next;
+    this.#capacity = capacity;
   }
 
   /** Appends the first bytes of {@link FIXED}. */
@@ -88,19 +98,33 @@ export class Writer {
 
   /** A whole number in [0, 2^53). */
   varint(value: number): this {
-    this.#reserve(8);
+    this.#reserve(10); // a number out of a request may have 64 bits
+    const buffer = this.#buffer;
+    let at = this.#length;
     let v = value;
-    // Beyond 31 bits there are only divisions; below, shifts take a fraction of the time.
-    while (v > 0x7fffffff) {
-      this.#buffer[this.#length++] = (v % 0x80) | 0x80;
-      v = Math.floor(v / 0x80);
-    }
-    while (v >= 0x80) {
-      this.#buffer[this.#length++] = (v & 0x7f) | 0x80;
-      v >>>= 7;
-    }
-    this.#buffer[this.#length++] = v;
+    // `&` sees the lowest 32 bits of any whole number, and `%` of one beyond them is slow.
+    for (; v >= 0x80; v = Math.floor(v / 0x80)) buffer[at++] = (v & 0x7f) | 0x80;
+    buffer[at] = v;
+    this.#length = at + 1;
     return this;
+  }
+
+  /** Begins length-prefixed bytes that are written in place. @returns what {@link endBytes} takes */
+  beginBytes(): number {
+    return this.u8(0).#length;
+  }
+
+  endBytes(start: number): void {
+    const size = this.#length - start;
+    let more = 0;
+    for (let v = size; v >= 0x80; v >>>= 7) more++;
+    if (more > 0) {
+      this.#reserve(more);
+      this.#buffer.copyWithin(start + more, start, start + size);
+    }
+    this.#length = start - 1;
+    this.varint(size);
+    this.#length += size;
   }
 
   /** Length-prefixed bytes. */
@@ -111,9 +135,13 @@ export class Writer {
 
   /** Bytes without a length. */
   raw(value: Bytes): this {
-    this.#reserve(value.length);
-    this.#buffer.set(value, this.#length);
-    this.#length += value.length;
+    const { length } = value;
+    this.#reserve(length);
+    const buffer = this.#buffer;
+    const at = this.#length;
+    if (length > LOOP_BYTES_MAX) buffer.set(value, at);
+    else for (let i = 0; i < length; i++) buffer[at + i] = value[i] ?? 0;
+    this.#length = at + length;
     return this;
   }
 
@@ -144,19 +172,40 @@ export class Writer {
     this.#length = 0;
   }
 
-  /** What was written, without a copy: valid until the next write. */
-  view(): Uint8Array<ArrayBuffer> {
-    return this.#buffer.subarray(0, this.#length);
+  /** What was written from `from` on, without a copy: valid until the next reset. */
+  view(from = 0): Uint8Array<ArrayBuffer> {
+    return this.#buffer.subarray(from, this.#length);
   }
+
+  /** CRC-32C of what was written. @param previous that of what came before */
+  crc(previous: number): number {
+    return crc32c(this.#buffer, previous, this.#length);
+  }
+}
+
+/** The writer between two calls of {@link encodeWith}: a new buffer costs more than most encodings. */
+let idle: Writer | undefined;
+const IDLE_BYTES_MAX = 256 * 1024;
+
+/** Encodes one value with its writer. */
+export function encodeWith<T>(write: (w: Writer, value: T) => void, value: T): Uint8Array<ArrayBuffer> {
+  const w = idle ?? new Writer();
+  idle = undefined; // `write` may come back here
+  w.reset();
+  write(w, value);
+  if (w.length <= IDLE_BYTES_MAX) idle = w;
+  return w.finish();
 }
 
 /** Reads what {@link Writer} wrote. */
 export class Reader {
   readonly #bytes: Bytes;
+  readonly #length: number = 0;
   #at = 0;
 
   constructor(bytes: Bytes) {
     this.#bytes = bytes;
+    this.#length = bytes.length;
   }
 
   get offset(): number {
@@ -164,28 +213,31 @@ export class Reader {
   }
 
   get done(): boolean {
-    return this.#at >= this.#bytes.length;
+    return this.#at >= this.#length;
   }
 
-  #take(n: number): number {
+  /** Passes over `n` bytes. @returns where they begin */
+  skip(n: number): number {
     const at = this.#at;
-    if (n < 0 || at + n > this.#bytes.length) {
-      throw new DecodeError(`need ${n} bytes at offset ${at}, have ${this.#bytes.length - at}`);
-    }
+    if (n < 0 || at + n > this.#length) this.#lack(n);
     this.#at = at + n;
     return at;
+  }
+
+  #lack(n: number): never {
+    throw new DecodeError(`need ${n} bytes at offset ${this.#at}, have ${this.#length - this.#at}`);
   }
 
   /** Takes the next bytes into {@link FIXED}. */
   #fixed(width: number): DataView {
     const bytes = this.#bytes;
-    const at = this.#take(width);
+    const at = this.skip(width);
     for (let i = 0; i < width; i++) FIXED_BYTES[i] = bytes[at + i] ?? 0;
     return FIXED;
   }
 
   u8(): number {
-    return this.#bytes[this.#take(1)] ?? 0;
+    return this.#bytes[this.skip(1)] ?? 0;
   }
 
   bool(): boolean {
@@ -205,10 +257,12 @@ export class Reader {
   }
 
   varint(): number {
+    const bytes = this.#bytes;
     let value = 0;
     let scale = 1;
     for (let i = 0; i < 8; i++) {
-      const b = this.u8();
+      const b = bytes[this.#at] ?? this.#lack(1);
+      this.#at++;
       value += (b & 0x7f) * scale;
       if (b < 0x80) {
         if (value > Number.MAX_SAFE_INTEGER) throw new DecodeError(`varint beyond 2^53 at offset ${this.#at}`);
@@ -224,13 +278,19 @@ export class Reader {
     return this.raw(this.varint());
   }
 
+  /** Length-prefixed bytes that outlive the source. */
+  copy(): Bytes {
+    const n = this.varint();
+    return n === 0 ? EMPTY_BYTES : this.#bytes.slice(this.skip(n), this.#at);
+  }
+
   raw(n: number): Bytes {
     if (n === 0) return EMPTY_BYTES;
-    const at = this.#take(n);
+    const at = this.skip(n);
     return this.#bytes.subarray(at, at + n);
   }
 
   text(): string {
-    return fromUtf8(this.bytes());
+    return fromUtf8Between(this.#bytes, this.skip(this.varint()), this.#at);
   }
 }

@@ -9,24 +9,29 @@ const POLYNOMIAL = 0x82f63b78;
 const SLICES = 8;
 
 /** Table k at 256 * k: the effect of a byte that is followed by k zero bytes. */
-const TABLES = new Int32Array(256 * SLICES);
-for (let n = 0; n < 256; n++) {
-  let c = n;
-  for (let k = 0; k < 8; k++) c = c & 1 ? (c >>> 1) ^ POLYNOMIAL : c >>> 1;
-  TABLES[n] = c;
+function makeTables(): Int32Array {
+  const tables = new Int32Array(256 * SLICES);
+  for (let n = 0; n < 256; n++) {
+    let c = n;
+    for (let k = 0; k < 8; k++) c = c & 1 ? (c >>> 1) ^ POLYNOMIAL : c >>> 1;
+    tables[n] = c;
+  }
+  for (let i = 256; i < tables.length; i++) {
+    const shorter = tables[i - 256] ?? 0;
+    tables[i] = (shorter >>> 8) ^ (tables[shorter & 0xff] ?? 0);
+  }
+  return tables;
 }
-for (let i = 256; i < TABLES.length; i++) {
-  const shorter = TABLES[i - 256] ?? 0;
-  TABLES[i] = (shorter >>> 8) ^ (TABLES[shorter & 0xff] ?? 0);
-}
+
+const TABLES = /* @__PURE__ */ makeTables();
 
 /**
  * @param previous the checksum of what came before, 0 at the start
+ * @param length how many of the bytes count
  * @returns the checksum of everything up to and with `bytes`, unsigned 32-bit
  */
-export function crc32c(bytes: Bytes, previous = 0): number {
+export function crc32c(bytes: Bytes, previous = 0, length = bytes.length): number {
   let c = ~previous;
-  const { length } = bytes;
   const whole = length - (length % SLICES);
   let i = 0;
   for (; i < whole; i += SLICES) {

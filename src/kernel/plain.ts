@@ -5,7 +5,7 @@
 
 import { AssertionError } from '#kernel/assert.ts';
 import type { Bytes } from '#kernel/bytes.ts';
-import { DecodeError, Reader, Writer } from '#kernel/codec.ts';
+import { DecodeError, encodeWith, Reader, type Writer } from '#kernel/codec.ts';
 
 /** Data that {@link encodePlain} can carry. */
 export type Plain = null | undefined | boolean | number | bigint | string | Bytes | readonly Plain[] | { readonly [key: string]: Plain };
@@ -15,6 +15,12 @@ export type Plain = null | undefined | boolean | number | bigint | string | Byte
  * it.
  */
 export const asPlain = (value: object): Plain => value as unknown as Plain; // see above
+
+/**
+ * `{ ...base, ...more }` for what is made or read all the time. V8 11 gives the results of a literal that begins with
+ * a spread ever new shapes, which are slow to make and slow all who read them.
+ */
+export const extended = <Base extends object, More extends object>(base: Base, more: More): Base & More => Object.assign({}, base, more);
 
 /** Whether plain data is an object with keys. */
 export const isPlainRecord = (value: Plain): value is Readonly<Record<string, Plain>> =>
@@ -51,7 +57,7 @@ function writeText(w: Writer, text: string): void {
   for (let i = 0; i < text.length; i++) w.varint(text.charCodeAt(i));
 }
 
-function write(w: Writer, value: Plain, depth: number): void {
+function write(w: Writer, value: Plain, depth = 0): void {
   if (depth > DEPTH_MAX) throw new AssertionError(`plain data nested deeper than ${DEPTH_MAX}`);
   if (value === null) w.u8(TAG.null);
   else if (value === undefined) w.u8(TAG.undefined);
@@ -68,11 +74,12 @@ function write(w: Writer, value: Plain, depth: number): void {
     w.u8(TAG.array).varint(value.length);
     for (const item of value as readonly Plain[]) /* isArray forgets the items' type */ write(w, item, depth + 1);
   } else {
-    const entries = Object.entries(value as { readonly [key: string]: Plain }); // all that is left of Plain
-    w.u8(TAG.object).varint(entries.length);
-    for (const [key, item] of entries) {
+    const record = value as { readonly [key: string]: Plain }; // all that is left of Plain
+    const keys = Object.keys(record);
+    w.u8(TAG.object).varint(keys.length);
+    for (const key of keys) {
       w.text(key);
-      write(w, item, depth + 1);
+      write(w, record[key], depth + 1);
     }
   }
 }
@@ -100,7 +107,7 @@ function read(r: Reader, depth: number): Plain {
     case TAG.text:
       return r.text();
     case TAG.bytes:
-      return r.bytes().slice();
+      return r.copy();
     case TAG.units: {
       let text = '';
       for (let n = r.varint(); n > 0; n--) text += String.fromCharCode(r.varint());
@@ -125,9 +132,7 @@ function read(r: Reader, depth: number): Plain {
 
 /** Encodes plain data; the same value always gives the same bytes. */
 export function encodePlain(value: Plain): Uint8Array<ArrayBuffer> {
-  const w = new Writer();
-  write(w, value, 0);
-  return w.finish();
+  return encodeWith(write, value);
 }
 
 /** Decodes {@link encodePlain}'s bytes. @throws DecodeError on anything else */

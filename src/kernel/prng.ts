@@ -17,7 +17,7 @@ export interface Prng {
   load(state: readonly [number, number, number, number]): void;
 }
 
-const rotl = (x: number, k: number): number => ((x << k) | (x >>> (32 - k))) >>> 0;
+const rotl = (x: number, k: number): number => (x << k) | (x >>> (32 - k));
 
 function* splitmix32(seed: number): Generator<number, never> {
   let a = seed >>> 0;
@@ -43,15 +43,16 @@ function hashName(name: string): number {
 
 /** Continues a stream from saved state. */
 export function restorePrng(state: readonly [number, number, number, number]): Prng {
+  // Signed between two draws: an unsigned word of 32 bits takes memory of its own each time that it is stored.
   let [a, b, c, d] = state;
   const nextUint32 = (): number => {
-    const result = Math.imul(rotl(Math.imul(b, 5) >>> 0, 7), 9) >>> 0;
-    const t = (b << 9) >>> 0;
-    c = (c ^ a) >>> 0;
-    d = (d ^ b) >>> 0;
-    b = (b ^ c) >>> 0;
-    a = (a ^ d) >>> 0;
-    c = (c ^ t) >>> 0;
+    const result = Math.imul(rotl(Math.imul(b, 5), 7), 9) >>> 0;
+    const t = b << 9;
+    c ^= a;
+    d ^= b;
+    b ^= c;
+    a ^= d;
+    c ^= t;
     d = rotl(d, 11);
     return result;
   };
@@ -60,7 +61,7 @@ export function restorePrng(state: readonly [number, number, number, number]): P
     nextUint32,
     nextFloat,
     nextBelow: (bound) => Math.floor(nextFloat() * bound),
-    save: () => [a, b, c, d],
+    save: () => [a >>> 0, b >>> 0, c >>> 0, d >>> 0],
     load: (other) => void ([a, b, c, d] = other),
   };
 }
