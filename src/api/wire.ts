@@ -23,8 +23,8 @@ export interface MessageCodec<T> {
 /** A message under construction. */
 export type Draft<T> = { -readonly [K in keyof T]: T[K] extends readonly (infer U)[] ? U[] : T[K] };
 
-const TWO_32 = 2 ** 32;
-const SAFE_MAX = BigInt(Number.MAX_SAFE_INTEGER);
+/** 64-bit numbers pass through here as two halves: each operation on a bigint makes a new one. */
+const WIDE = new DataView(new ArrayBuffer(8));
 /** Bytes of a length prefix that a nested message reserves; moved up when its body is longer. */
 const FORK_PREFIX = 1;
 const EMPTY = new Uint8Array(0);
@@ -54,24 +54,22 @@ export class BinaryWriter {
     this.#buffer = bigger;
   }
 
-  /** @param value a whole number in [0, 2^53) */
-  #varint(value: number): void {
-    let v = value;
-    while (v >= TWO_32) {
-      this.#buffer[this.#length++] = (v % 128) | 128;
-      v = Math.floor(v / 128);
+  /** A number of 64 bits by its halves, signed or not. */
+  #varint(lower: number, upper = 0): void {
+    const buffer = this.#buffer;
+    let at = this.#length;
+    let low = lower | 0;
+    for (let high = upper | 0; high !== 0 || low >>> 7 !== 0; high >>>= 7) {
+      buffer[at++] = (low & 127) | 128;
+      low = (low >>> 7) | (high << 25);
     }
-    v = v >>> 0;
-    while (v >= 128) {
-      this.#buffer[this.#length++] = (v & 127) | 128;
-      v >>>= 7;
-    }
-    this.#buffer[this.#length++] = v;
+    buffer[at] = low;
+    this.#length = at + 1;
   }
 
   uint32(value: number): this {
     this.#reserve(10);
-    this.#varint(value);
+    this.#varint(value, value / 2 ** 32);
     return this;
   }
 
@@ -85,17 +83,13 @@ export class BinaryWriter {
 
   uint64(value: bigint): this {
     this.#reserve(10);
-    let v = value;
-    while (v > SAFE_MAX) {
-      this.#buffer[this.#length++] = Number(v & 127n) | 128;
-      v >>= 7n;
-    }
-    this.#varint(Number(v));
+    WIDE.setBigUint64(0, value);
+    this.#varint(WIDE.getInt32(4), WIDE.getInt32(0));
     return this;
   }
 
   int64(value: bigint): this {
-    return this.uint64(value < 0n ? BigInt.asUintN(64, value) : value);
+    return this.uint64(value);
   }
 
   bytes(value: Bytes): this {
@@ -190,27 +184,29 @@ export class BinaryReader {
     return this.uint64() !== 0n;
   }
 
-  uint64(): bigint {
-    let value = 0;
-    let scale = 1;
-    for (let i = 0; i < 7; i++) {
+  /** Takes the lower 64 bits of a varint into {@link WIDE}. */
+  #wide(): DataView {
+    let low = 0;
+    let high = 0;
+    for (let shift = 0; shift < 70; shift += 7) {
       const b = this.#byte();
-      value += (b & 127) * scale;
-      if (b < 128) return BigInt(value);
-      scale *= 128;
+      if (shift < 32) low |= (b & 127) << shift;
+      else high |= (b & 127) << (shift - 32);
+      if (shift === 28) high = (b & 127) >> 4;
+      if (b >= 128) continue;
+      WIDE.setInt32(0, high);
+      WIDE.setInt32(4, low);
+      return WIDE;
     }
-    let high = BigInt(this.#byte());
-    let wide = BigInt(value) + ((high & 127n) << 49n);
-    for (let shift = 56n; high >= 128n; shift += 7n) {
-      if (shift > 63n) throw new WireError(`varint too long at ${this.pos}`);
-      high = BigInt(this.#byte());
-      wide += (high & 127n) << shift;
-    }
-    return BigInt.asUintN(64, wide);
+    throw new WireError(`varint too long at ${this.pos}`);
+  }
+
+  uint64(): bigint {
+    return this.#wide().getBigUint64(0);
   }
 
   int64(): bigint {
-    return BigInt.asIntN(64, this.uint64());
+    return this.#wide().getBigInt64(0);
   }
 
   #take(size: number): number {
