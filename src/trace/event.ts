@@ -9,6 +9,7 @@
  * Nobody decodes on the hot path: the page decodes the part that it shows.
  */
 
+import { present } from '#kernel/assert.ts';
 import { DecodeError, Reader, Writer } from '#kernel/codec.ts';
 import { eventIdFromNumber, eventId, simTime, type EventId, type SimTime } from '#kernel/brand.ts';
 import { EMPTY_BYTES, type Bytes } from '#kernel/bytes.ts';
@@ -129,17 +130,30 @@ export type TraceEvent = {
   [K in TraceKind]: { readonly type: K; readonly id: EventId; readonly cause: EventId; readonly at: SimTime } & TraceFields<K>;
 }[TraceKind];
 
-const TYPE_BY_KIND = new Map<number, TraceKind>();
-const FIELDS_BY_TYPE = new Map<string, readonly (readonly [string, FieldType])[]>();
-for (const [type, { kind, fields }] of Object.entries(TRACE_SCHEMA)) {
-  TYPE_BY_KIND.set(kind, type as TraceKind); // Object.entries loses the key type
-  FIELDS_BY_TYPE.set(type, Object.entries(fields));
+/** A row of the schema. All are of one shape, which the rows as they are written are not. */
+interface Layout {
+  readonly type: string;
+  readonly kind: number;
+  readonly fields: readonly { readonly name: string; readonly fieldType: FieldType }[];
 }
+
+const LAYOUTS = Object.entries(TRACE_SCHEMA).map(([type, { kind, fields }]): Layout => ({
+  type,
+  kind,
+  fields: Object.entries<FieldType>(fields).map(([name, fieldType]) => ({ name, fieldType })),
+}));
+const LAYOUT_BY_KIND = new Map(LAYOUTS.map((layout) => [layout.kind, layout]));
+const LAYOUT_BY_TYPE = new Map(LAYOUTS.map((layout) => [layout.type, layout]));
+
+/** Blocks are parts of a buffer of about this size: most have under a hundred bytes, and a buffer for each is dear. */
+const BUFFER_BYTES = 4096;
+const ROOM_BYTES_MIN = 512;
 
 /** Writes one actor's events and numbers them. Mutable; owned by the actor. */
 export class TraceWriter {
-  readonly #out = new Writer(1024);
-  readonly #scratch = new Writer(256);
+  #out = new Writer(BUFFER_BYTES);
+  /** Where in it the events begin that are not taken. */
+  #from = 0;
   readonly #actor: number;
   #next: number;
 
@@ -160,11 +174,12 @@ export class TraceWriter {
   /** Appends an event and returns its id. */
   emit<K extends TraceKind>(type: K, at: SimTime, cause: EventId, fields: TraceFields<K>): EventId {
     const id = eventId(this.#actor, this.#next++);
-    const w = this.#scratch;
-    w.reset();
-    w.varint(id).varint(cause).varint(at).varint(TRACE_SCHEMA[type].kind);
+    const layout = present(LAYOUT_BY_TYPE.get(type), type);
+    const w = this.#out;
+    const start = w.beginBytes();
+    w.varint(id).varint(cause).varint(at).varint(layout.kind);
     const values = fields as Readonly<Record<string, FieldValue<FieldType>>>; // the schema's own keys, read one by one
-    for (const [name, fieldType] of FIELDS_BY_TYPE.get(type) ?? []) {
+    for (const { name, fieldType } of layout.fields) {
       const value = values[name];
       if (fieldType === 'u') w.varint(value as number); // the types of `fields` follow the schema
       else if (fieldType === 'id') w.u64(value as bigint); // as above
@@ -172,15 +187,21 @@ export class TraceWriter {
       else if (fieldType === 'b') w.bytes(value as Bytes); // as above
       else w.bool(value as boolean); // as above
     }
-    this.#out.bytes(w.view());
+    w.endBytes(start);
     return id;
   }
 
-  /** Takes the events written since the last call. */
+  /** Whether there is anything to take. */
+  get hasEvents(): boolean {
+    return this.#out.length > this.#from;
+  }
+
+  /** Takes the events written since the last call. The bytes are not written again. */
   take(): Bytes {
-    if (this.#out.length === 0) return EMPTY_BYTES;
-    const bytes = this.#out.finish();
-    this.#out.reset();
+    if (!this.hasEvents) return EMPTY_BYTES;
+    const bytes = this.#out.view(this.#from);
+    if (this.#out.length > BUFFER_BYTES - ROOM_BYTES_MIN) this.#out = new Writer(BUFFER_BYTES);
+    this.#from = this.#out.length;
     return bytes;
   }
 }
@@ -192,10 +213,10 @@ export function decodeTraceEvent(record: Bytes): TraceEvent {
   const cause = eventIdFromNumber(r.varint());
   const at = simTime(r.varint());
   const kind = r.varint();
-  const type = TYPE_BY_KIND.get(kind);
-  if (type === undefined) throw new DecodeError(`unknown trace event kind ${kind}`);
-  const event: Record<string, unknown> = { type, id, cause, at };
-  for (const [name, fieldType] of FIELDS_BY_TYPE.get(type) ?? []) {
+  const layout = LAYOUT_BY_KIND.get(kind);
+  if (layout === undefined) throw new DecodeError(`unknown trace event kind ${kind}`);
+  const event: Record<string, unknown> = { type: layout.type, id, cause, at };
+  for (const { name, fieldType } of layout.fields) {
     event[name] =
       fieldType === 'u'
         ? r.varint()
