@@ -66,6 +66,10 @@ export class RawNode {
     return { core: this.#core, marks: this.#marks, stepsOnAdvance: this.#stepsOnAdvance };
   }
 
+  get core(): Core {
+    return this.#core;
+  }
+
   get id(): NodeId {
     return this.#core.id;
   }

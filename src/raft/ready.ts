@@ -81,12 +81,11 @@ export function collectReady(core: Core, marks: ReadyMarks): Ready {
     // again.
     mustSync: entries.length > 0 || core.term !== marks.hardState.term || core.vote !== marks.hardState.vote,
   };
-  if (!settings.asyncStorageWrites) {
-    const toOthers = core.messagesAfterAppend.filter(({ to }) => to !== core.id);
-    return toOthers.length === 0 ? ready : { ...ready, messages: [...core.messages, ...toOthers] };
-  }
-  const work = [storageAppend(core, ready), storageApply(core, ready)].filter((message) => message !== undefined);
-  return work.length === 0 ? ready : { ...ready, messages: [...core.messages, ...work] };
+  const more = settings.asyncStorageWrites
+    ? [storageAppend(core, ready), storageApply(core, ready)].filter((message) => message !== undefined)
+    : core.messagesAfterAppend.filter(({ to }) => to !== core.id);
+  if (more.length > 0) ready.messages = [...core.messages, ...more];
+  return ready;
 }
 
 function storageAppend(core: Core, ready: Ready): Message | undefined {

@@ -252,7 +252,7 @@ export class MemoryDisk implements Disk {
       }
       const length = r.varint();
       const hasContent = r.bool();
-      const content = r.bytes().slice();
+      const content = r.copy();
       disk.#flushed.set(name, { length, content: hasContent ? content : undefined });
     }
     for (let n = r.varint(); n > 0; n--) disk.#pending.push({ type: r.bool() ? 'replace' : 'append', name: r.text(), bytes: r.varint() });

@@ -96,9 +96,9 @@ export class RecordWriter {
     return this.#frame.length;
   }
 
-  /** Takes what was written. */
+  /** Takes what was written; valid until the next record is added. */
   take(): Bytes {
-    const bytes = this.#frame.finish();
+    const bytes = this.#frame.view();
     this.#frame.reset();
     return bytes;
   }
@@ -143,7 +143,8 @@ export type RecordResult =
 export function readRecord(segment: Bytes, offset: number, crc: number): RecordResult {
   if (offset === segment.length) return { type: 'end' };
   if (offset + FRAME_BYTES > segment.length) return { type: 'torn' };
-  const frame = new Reader(segment.subarray(offset, offset + FRAME_BYTES));
+  const frame = new Reader(segment);
+  frame.skip(offset);
   const length = frame.u32();
   const stored = frame.u32();
   const type = frame.u8();

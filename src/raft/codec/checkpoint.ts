@@ -88,7 +88,7 @@ function readProgress(r: Reader, limits: InflightLimits): readonly [NodeId, Prog
 function writeRequest(w: Writer, request: ReadRequest): void {
   w.u64(request.from).bytes(request.context);
 }
-const readRequest = (r: Reader): ReadRequest => ({ from: codec.readId(r), context: r.bytes().slice() });
+const readRequest = (r: Reader): ReadRequest => ({ from: codec.readId(r), context: r.copy() });
 
 function writeLeader(w: Writer, role: LeaderRole): void {
   codec.writeList(w, [...role.progress], writeProgress);
@@ -222,7 +222,7 @@ export function restoreState(bytes: Bytes, config: Omit<RaftConfig, 'storage' | 
   const inflightLimits = { messagesMax: settings.maxInflightMessages, bytesMax: settings.maxInflightBytes };
   const id = codec.readId(r);
   if (id !== settings.id) throw new DecodeError(`checkpoint of node ${id}, expected ${settings.id}`);
-  const readState = (inner: Reader): ReadState => ({ index: codec.readIndex(inner), context: inner.bytes().slice() });
+  const readState = (inner: Reader): ReadState => ({ index: codec.readIndex(inner), context: inner.copy() });
   const core = coreFrom({
     settings,
     id,

@@ -1,22 +1,23 @@
 /** The binary form of events: the stable number of the type, then its fields in the order of the table in event.ts. */
 
+import { present } from '#kernel/assert.ts';
 import type { NodeId } from '#kernel/brand.ts';
 import type { Bytes } from '#kernel/bytes.ts';
-import { DecodeError, Reader, Writer } from '#kernel/codec.ts';
+import { DecodeError, encodeWith, Reader, type Writer } from '#kernel/codec.ts';
 import { decodeConfChange, encodeConfChange, type ConfChange } from '#raft/membership/conf-change-entry.ts';
 import type { Configuration } from '#raft/membership/configuration.ts';
-import { RAFT_EVENTS, type FieldSpec, type RaftEvent, type RaftEventType } from '#raft/event.ts';
+import { RAFT_EVENTS, type FieldSpec, type RaftEvent } from '#raft/event.ts';
 import type { ProgressView } from '#raft/replication/progress.ts';
 import { readIds, readIndex, readWord, readId, writeIds } from '#raft/codec/state-codec.ts';
 
-type Field = readonly [name: string, spec: FieldSpec];
-
-const FIELDS_BY_TYPE = new Map<string, readonly Field[]>();
-const TYPE_BY_ID = new Map<number, RaftEventType>();
-for (const [type, { id, fields }] of Object.entries(RAFT_EVENTS)) {
-  FIELDS_BY_TYPE.set(type, Object.entries(fields));
-  TYPE_BY_ID.set(id, type as RaftEventType); // Object.entries loses the key type
-}
+/** The rows of the table, all of one shape. */
+const LAYOUTS = Object.entries(RAFT_EVENTS).map(([type, { id, fields }]) => ({
+  type,
+  id,
+  fields: Object.entries<FieldSpec>(fields).map(([name, spec]) => ({ name, spec })),
+}));
+const LAYOUT_BY_TYPE = new Map(LAYOUTS.map((layout) => [layout.type, layout]));
+const LAYOUT_BY_ID = new Map(LAYOUTS.map((layout): [number, typeof layout] => [layout.id, layout]));
 
 const FLOWS = ['probe', 'replicate', 'snapshot'] as const;
 
@@ -60,7 +61,7 @@ function writeChange(w: Writer, change: ConfChange): void {
 function readChange(r: Reader): ConfChange {
   const version = r.u8();
   if (version !== 1 && version !== 2) throw new DecodeError(`unknown version ${version} of a configuration change`);
-  return decodeConfChange(version === 1 ? 'EntryConfChange' : 'EntryConfChangeV2', r.bytes().slice());
+  return decodeConfChange(version === 1 ? 'EntryConfChange' : 'EntryConfChangeV2', r.copy());
 }
 
 function writeField(w: Writer, spec: FieldSpec, value: unknown): void {
@@ -87,28 +88,23 @@ function readField(r: Reader, spec: FieldSpec): unknown {
 
 /** Appends one event to `w`. */
 export function writeEvent(w: Writer, event: RaftEvent): void {
-  w.varint(RAFT_EVENTS[event.type].id);
+  const { id, fields } = present(LAYOUT_BY_TYPE.get(event.type), 'type of an event');
+  w.varint(id);
   const values = event as unknown as Readonly<Record<string, unknown>>; // read by the names in the table
-  for (const [name, spec] of FIELDS_BY_TYPE.get(event.type) ?? []) writeField(w, spec, values[name]);
+  for (const { name, spec } of fields) writeField(w, spec, values[name]);
 }
-
-const scratch = new Writer(128);
 
 /** An event as bytes. */
-export function encodeEvent(event: RaftEvent): Bytes {
-  scratch.reset();
-  writeEvent(scratch, event);
-  return scratch.finish();
-}
+export const encodeEvent = (event: RaftEvent): Bytes => encodeWith(writeEvent, event);
 
 /** Reads {@link encodeEvent}'s bytes. @throws DecodeError on anything else */
 export function decodeEvent(bytes: Bytes): RaftEvent {
   const r = new Reader(bytes);
   const id = r.varint();
-  const type = TYPE_BY_ID.get(id);
-  if (type === undefined) throw new DecodeError(`unknown event ${id}`);
-  const values: Record<string, unknown> = { type };
-  for (const [name, spec] of FIELDS_BY_TYPE.get(type) ?? []) values[name] = readField(r, spec);
+  const layout = LAYOUT_BY_ID.get(id);
+  if (layout === undefined) throw new DecodeError(`unknown event ${id}`);
+  const values: Record<string, unknown> = { type: layout.type };
+  for (const { name, spec } of layout.fields) values[name] = readField(r, spec);
   if (!r.done) throw new DecodeError(`${bytes.length - r.offset} bytes after the event`);
   return values as unknown as RaftEvent; // has just the fields of its row in the table
 }

@@ -1,12 +1,11 @@
 /** The binary form of messages: on the wire between members, in traces and in checkpoints. */
 
 import type { Bytes } from '#kernel/bytes.ts';
-import { DecodeError, type Reader, type Writer } from '#kernel/codec.ts';
+import { DecodeError, encodeWith, type Reader, type Writer } from '#kernel/codec.ts';
 import type { Proposal } from '#raft/log/entry.ts';
 import { MESSAGE_TYPES, type Message } from '#raft/message.ts';
 import {
   decodeWith,
-  encodeWith,
   readEntry,
   readEntryType,
   readHardState,
@@ -33,7 +32,7 @@ const TYPE_NUMBERS: ReadonlyMap<string, number> = new Map(MESSAGE_TYPES.map((typ
 function writeProposal(w: Writer, { type, data }: Proposal): void {
   writeEntryType(w, type).bytes(data);
 }
-const readProposal = (r: Reader): Proposal => ({ type: readEntryType(r), data: r.bytes().slice() });
+const readProposal = (r: Reader): Proposal => ({ type: readEntryType(r), data: r.copy() });
 
 /** Writes one message: type, from, to, term, then the fields of its type. */
 export function writeMessage(w: Writer, message: Message): void {
@@ -105,49 +104,52 @@ function writeStorageMessage(w: Writer, message: StorageMessage | BareMessage): 
 /** Reads {@link writeMessage}'s form. @throws DecodeError */
 export const readMessage = (r: Reader): Message => readAtDepth(r, 0);
 
+const readResponses = (r: Reader, depth: number): Message[] => readList(r, (inner) => readAtDepth(inner, depth + 1));
+
 function readAtDepth(r: Reader, depth: number): Message {
   if (depth > DEPTH_MAX) throw new DecodeError(`messages nested deeper than ${DEPTH_MAX}`);
   const type = readWord(r, MESSAGE_TYPES, 'message type');
-  const envelope = { from: readId(r), to: readId(r), term: readTerm(r) };
-  const responses = (): Message[] => readList(r, (inner) => readAtDepth(inner, depth + 1));
+  const from = readId(r);
+  const to = readId(r);
+  const term = readTerm(r);
   switch (type) {
     case 'MsgProp':
-      return { type, ...envelope, entries: readList(r, readProposal) };
+      return { type, from, to, term, entries: readList(r, readProposal) };
     case 'MsgApp':
-      return { type, ...envelope, logTerm: readTerm(r), index: readIndex(r), commit: readIndex(r), entries: readList(r, readEntry) };
+      return { type, from, to, term, logTerm: readTerm(r), index: readIndex(r), commit: readIndex(r), entries: readList(r, readEntry) };
     case 'MsgAppResp':
-      return { type, ...envelope, index: readIndex(r), reject: r.bool(), rejectHint: readIndex(r), logTerm: readTerm(r) };
+      return { type, from, to, term, index: readIndex(r), reject: r.bool(), rejectHint: readIndex(r), logTerm: readTerm(r) };
     case 'MsgVote':
     case 'MsgPreVote':
-      return { type, ...envelope, logTerm: readTerm(r), index: readIndex(r), transfer: r.bool() };
+      return { type, from, to, term, logTerm: readTerm(r), index: readIndex(r), transfer: r.bool() };
     case 'MsgVoteResp':
     case 'MsgPreVoteResp':
-      return { type, ...envelope, reject: r.bool() };
+      return { type, from, to, term, reject: r.bool() };
     case 'MsgSnapStatus':
-      return { type, ...envelope, reject: r.bool() };
+      return { type, from, to, term, reject: r.bool() };
     case 'MsgSnap':
-      return { type, ...envelope, snapshot: readSnapshot(r) };
+      return { type, from, to, term, snapshot: readSnapshot(r) };
     case 'MsgHeartbeat':
-      return { type, ...envelope, commit: readIndex(r), context: r.bytes().slice() };
+      return { type, from, to, term, commit: readIndex(r), context: r.copy() };
     case 'MsgHeartbeatResp':
-      return { type, ...envelope, context: r.bytes().slice() };
+      return { type, from, to, term, context: r.copy() };
     case 'MsgReadIndex':
-      return { type, ...envelope, context: r.bytes().slice() };
+      return { type, from, to, term, context: r.copy() };
     case 'MsgReadIndexResp':
-      return { type, ...envelope, index: readIndex(r), context: r.bytes().slice() };
+      return { type, from, to, term, index: readIndex(r), context: r.copy() };
     case 'MsgStorageAppend': {
       const entries = readList(r, readEntry);
       const hardState = readOptional(r, readHardState);
-      return { type, ...envelope, entries, hardState, snapshot: readOptional(r, readSnapshot), responses: responses() };
+      return { type, from, to, term, entries, hardState, snapshot: readOptional(r, readSnapshot), responses: readResponses(r, depth) };
     }
     case 'MsgStorageAppendResp':
-      return { type, ...envelope, logTerm: readTerm(r), index: readIndex(r), snapshot: readOptional(r, readSnapshot) };
+      return { type, from, to, term, logTerm: readTerm(r), index: readIndex(r), snapshot: readOptional(r, readSnapshot) };
     case 'MsgStorageApply':
-      return { type, ...envelope, entries: readList(r, readEntry), responses: responses() };
+      return { type, from, to, term, entries: readList(r, readEntry), responses: readResponses(r, depth) };
     case 'MsgStorageApplyResp':
-      return { type, ...envelope, entries: readList(r, readEntry) };
+      return { type, from, to, term, entries: readList(r, readEntry) };
     default:
-      return { type, ...envelope };
+      return { type, from, to, term };
   }
 }
 

@@ -5,7 +5,7 @@
 
 import { logIndex, nodeId, term, type LogIndex, type NodeId, type Term } from '#kernel/brand.ts';
 import type { Bytes } from '#kernel/bytes.ts';
-import { DecodeError, Reader, Writer } from '#kernel/codec.ts';
+import { DecodeError, encodeWith, Reader, type Writer } from '#kernel/codec.ts';
 import type { Entry, EntryType } from '#raft/log/entry.ts';
 import type { ConfState, HardState, Snapshot } from '#raft/state.ts';
 
@@ -60,7 +60,7 @@ export const readEntry = (r: Reader): Entry => ({
   type: readEntryType(r),
   term: readTerm(r),
   index: readIndex(r),
-  data: r.bytes().slice(),
+  data: r.copy(),
 });
 
 /** The same, for who keeps the buffer: the data is a part of it. */
@@ -100,15 +100,8 @@ export const readSnapshot = (r: Reader): Snapshot => ({
   index: readIndex(r),
   term: readTerm(r),
   confState: readConfState(r),
-  data: r.bytes().slice(),
+  data: r.copy(),
 });
-
-/** Encodes one value with its writer. */
-export function encodeWith<T>(write: (w: Writer, value: T) => void, value: T): Bytes {
-  const w = new Writer(64);
-  write(w, value);
-  return w.finish();
-}
 
 /** Decodes one value with its reader; bytes that are left over are an error. @throws DecodeError */
 export function decodeWith<T>(read: (r: Reader) => T, bytes: Bytes): T {
