@@ -5,8 +5,8 @@
  */
 
 import { compactedError, futureRevisionError, type MvccError } from '#mvcc/errors.ts';
-import { crc32c } from '#kernel/crc32c.ts';
-import { encodeBackendKey, encodeKeyValue } from '#mvcc/keys/key-value-codec.ts';
+import { Writer } from '#kernel/codec.ts';
+import { setPair } from '#mvcc/keys/key-value-codec.ts';
 import type { StoredRevision } from '#mvcc/keys/record.ts';
 import { FRESH_HASH, type CompactionHash, type PendingCompaction, type StoreState } from '#mvcc/store-state.ts';
 
@@ -80,12 +80,14 @@ function endPass(state: StoreState, { revision, follows }: PendingCompaction): F
  */
 function hashBatch(state: StoreState, changes: readonly StoredRevision[], gone: ReadonlySet<StoredRevision>): CompactionHash {
   let { kept, all, keeps } = state.compactionHash;
+  const pair = new Writer();
   for (const change of changes) {
     const isGone = gone.has(change);
     keeps ||= !isGone;
-    const [key, value] = [encodeBackendKey(change), encodeKeyValue(change)];
-    all = crc32c(value, crc32c(key, all));
-    if (!isGone || change.modRevision > state.finishedCompactRevision) kept = crc32c(value, crc32c(key, kept));
+    setPair(pair, change);
+    const before = all;
+    all = pair.crc(all);
+    if (!isGone || change.modRevision > state.finishedCompactRevision) kept = kept === before ? all : pair.crc(kept);
   }
   return { kept, all, keeps };
 }

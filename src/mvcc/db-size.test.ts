@@ -64,3 +64,11 @@ test('compaction frees pages and does not shrink the file; defragmentation does'
   store.size.defragment();
   expect(store.size.bytes / PAGE_BYTES).toBe(5);
 });
+
+test('a change that was altered in place counts with its new size', () => {
+  const bench = new Bench();
+  bench.put('a', 10 * PAGE_BYTES);
+  for (const change of bench.store.changesBetween(2, 2)) bench.store.size.altered(Object.assign(change, { value: utf8('x') }));
+  bench.store.put(utf8('b'), utf8('y'));
+  expect(bench.store.size.commit()).toBe(PAGE_BYTES);
+});

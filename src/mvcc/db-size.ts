@@ -32,11 +32,31 @@ interface Leaf {
   changes: StoredRevision[];
   pages: PageRun;
   dirty: boolean;
+  /** The size of the leaf with its first `counted` changes: most commits only add a few to the last leaf. */
+  bytes: number;
+  counted: number;
 }
 
+const newLeaf = (changes: StoredRevision[], pages = NO_PAGES, dirty = true): Leaf => ({
+  changes,
+  pages,
+  dirty,
+  bytes: PAGE_HEADER_BYTES,
+  counted: 0,
+});
+
 const elementSize = (c: StoredRevision): number => ELEMENT_BYTES + REVISION_BYTES + (c.tombstone ? 1 : 0) + keyValueSize(c);
-const leafBytes = (changes: readonly StoredRevision[]): number => changes.reduce((sum, c) => sum + elementSize(c), PAGE_HEADER_BYTES);
 const pagesFor = (bytes: number): number => Math.ceil(bytes / PAGE_BYTES);
+
+function forgetSize(leaf: Leaf): void {
+  leaf.bytes = PAGE_HEADER_BYTES;
+  leaf.counted = 0;
+}
+
+function leafBytes(leaf: Leaf): number {
+  while (leaf.counted < leaf.changes.length) leaf.bytes += elementSize(present(leaf.changes[leaf.counted++], 'change'));
+  return leaf.bytes;
+}
 
 /**
  * The file's pages. `added` and `removed` say what changed, `commit` makes it so; sizes are those of the last commit,
@@ -70,7 +90,7 @@ export class DbSize {
 
   added(change: StoredRevision): void {
     let leaf = this.#leaves[this.#leaves.length - 1];
-    if (leaf === undefined) this.#leaves.push((leaf = { changes: [], pages: NO_PAGES, dirty: true }));
+    if (leaf === undefined) this.#leaves.push((leaf = newLeaf([])));
     leaf.changes.push(change);
     leaf.dirty = true;
     this.#touch(1);
@@ -81,12 +101,18 @@ export class DbSize {
     this.#touch(1);
   }
 
+  /** A stored change was altered in place, as only a planted fault does. */
+  altered(change: StoredRevision): void {
+    forgetSize(this.#leafOf(change));
+  }
+
   removed(gone: ReadonlySet<StoredRevision>): void {
     if (gone.size === 0) return;
     const touched = new Set<Leaf>();
     for (const change of gone) touched.add(this.#leafOf(change));
     for (const leaf of touched) {
       leaf.changes = leaf.changes.filter((c) => !gone.has(c));
+      forgetSize(leaf);
       leaf.dirty = true;
       if (leaf.changes.length === 0) this.#emptiedPages.push(leaf.pages);
     }
@@ -112,7 +138,8 @@ export class DbSize {
       }
       this.#space.release(leaf.pages);
       branchesTouched.add(Math.floor(next.length / LEAVES_PER_BRANCH));
-      for (const changes of splitLeaf(leaf.changes)) next.push({ changes, pages: NO_PAGES, dirty: true });
+      if (leafBytes(leaf) < PAGE_BYTES) next.push(leaf);
+      else for (const changes of splitLeaf(leaf.changes)) next.push(newLeaf(changes));
     }
     this.#leaves = next;
     this.#writeLeaves();
@@ -128,7 +155,7 @@ export class DbSize {
     this.#space = new PageSpace(FRESH_PAGES, [{ start: 3, count: 2 }]);
     this.#root = { start: 2, count: 1 };
     const all = this.#leaves.flatMap((leaf) => leaf.changes);
-    this.#leaves = splitLeaf(all).map((changes) => ({ changes, pages: NO_PAGES, dirty: true }));
+    this.#leaves = splitLeaf(all).map((changes) => newLeaf(changes));
     this.#writeLeaves();
     this.#branches = [];
     this.#writeBranches(new Set());
@@ -156,7 +183,7 @@ export class DbSize {
     const kept: Leaf[] = [];
     for (const leaf of this.#leaves) {
       const left = kept.at(-1);
-      if (leaf.dirty && left !== undefined && leafBytes(leaf.changes) < MERGE_BELOW_BYTES) {
+      if (leaf.dirty && left !== undefined && leafBytes(leaf) < MERGE_BELOW_BYTES) {
         for (const c of leaf.changes) left.changes.push(c);
         left.dirty = true;
         this.#space.release(leaf.pages);
@@ -170,7 +197,7 @@ export class DbSize {
     const isAlone = this.#leaves.length === 1;
     for (const leaf of this.#leaves) {
       if (!leaf.dirty) continue;
-      const bytes = leafBytes(leaf.changes);
+      const bytes = leafBytes(leaf);
       leaf.pages = isAlone && bytes <= INLINE_BYTES_MAX ? NO_PAGES : this.#space.allocate(pagesFor(bytes));
       leaf.dirty = false;
     }
@@ -212,7 +239,7 @@ export class DbSize {
     let at = 0;
     for (let i = 0; i < leaves; i++) {
       const end = at + r.varint();
-      size.#leaves.push({ changes: changes.slice(at, end), pages: { start: r.varint(), count: r.varint() }, dirty: r.bool() });
+      size.#leaves.push(newLeaf(changes.slice(at, end), { start: r.varint(), count: r.varint() }, r.bool()));
       at = end;
     }
     return size;

@@ -5,9 +5,10 @@
 
 import { compareBytes, utf8, type Bytes } from '#kernel/bytes.ts';
 import { revision, type Revision } from '#kernel/brand.ts';
+import { Writer } from '#kernel/codec.ts';
 import { crc32c } from '#kernel/crc32c.ts';
 import { compactedError, futureRevisionError, type MvccError } from '#mvcc/errors.ts';
-import { encodeBackendKey, encodeKeyValue, encodeRevision } from '#mvcc/keys/key-value-codec.ts';
+import { encodeBackendKey, encodeKeyValue, encodeRevision, setPair } from '#mvcc/keys/key-value-codec.ts';
 import { keyAt } from '#mvcc/keys/key-index.ts';
 import type { StoredRevision } from '#mvcc/keys/record.ts';
 import type { StoreState } from '#mvcc/store-state.ts';
@@ -52,9 +53,11 @@ export function hashKv(state: StoreState, at: number): HashKvResult | MvccError 
     if (live !== undefined) kept.add(live);
   });
   let hash = crc32c(utf8(KEY_BUCKET));
+  const pair = new Writer();
   for (const c of changes) {
     if (kept.size > 0 && c.modRevision <= compactRevision && !kept.has(c)) continue;
-    hash = crc32c(encodeKeyValue(c), crc32c(encodeBackendKey(c), hash));
+    setPair(pair, c);
+    hash = pair.crc(hash);
   }
   return { type: 'hash', hash, compactRevision, currentRevision: revision(currentRevision), hashRevision: revision(upTo) };
 }

@@ -80,4 +80,5 @@ export function rotHistory(m: Parts): void {
   if (old === undefined || old.tombstone || (kv.get(old.key)?.modRevision ?? 0) === old.modRevision) return;
   const rotten: Partial<StoredRevision> = { value: utf8('rotten') };
   Object.assign(old, rotten); // the record in the store itself
+  kv.size.altered(old);
 }

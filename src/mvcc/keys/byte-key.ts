@@ -4,21 +4,10 @@
  * B-tree of byte arrays.
  */
 
-import type { Bytes } from '#kernel/bytes.ts';
-
-/** Units per call: engines limit the number of arguments of a call. */
-const CHUNK = 4096;
+import { fromLatin1, type Bytes } from '#kernel/bytes.ts';
 
 /** A key in the engine's own form. Not text: never shown, never decoded as UTF-8. */
-export function bytesToKey(bytes: Bytes): string {
-  if (bytes.length <= CHUNK) return String.fromCharCode.apply(null, toUnits(bytes));
-  let key = '';
-  for (let at = 0; at < bytes.length; at += CHUNK) key += String.fromCharCode.apply(null, toUnits(bytes.subarray(at, at + CHUNK)));
-  return key;
-}
-
-/** The compiler wants a number[], while the platform takes any array-like of numbers, without a copy. */
-const toUnits = (bytes: Bytes): number[] => bytes as unknown as number[]; // see above: array-like of numbers
+export const bytesToKey = (bytes: Bytes): string => fromLatin1(bytes, 0, bytes.length);
 
 /** The inverse of {@link bytesToKey}. */
 export function keyToBytes(key: string): Bytes {

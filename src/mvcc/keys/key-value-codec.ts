@@ -4,6 +4,7 @@
  */
 
 import type { Bytes } from '#kernel/bytes.ts';
+import { encodeWith, type Writer } from '#kernel/codec.ts';
 import type { StoredRevision } from '#mvcc/keys/record.ts';
 
 /** Bytes of a backend key: 8 of main, `_`, 8 of sub. */
@@ -16,7 +17,7 @@ const varintBytes = (value: number): number => {
 };
 
 const numberField = (value: number): number => (value === 0 ? 0 : 1 + varintBytes(value));
-const bytesField = (value: Bytes): number => (value.length === 0 ? 0 : 1 + varintBytes(value.length) + value.length);
+const bytesField = ({ length }: Bytes): number => numberField(length) + length;
 
 function leaseField(lease: bigint): number {
   if (lease === 0n) return 0;
@@ -38,60 +39,51 @@ export function keyValueSize(kv: StoredRevision): number {
   );
 }
 
-/** A change as stored. A tombstone holds only its key. */
-export function encodeKeyValue(kv: StoredRevision): Bytes {
-  const out = new Uint8Array(keyValueSize(kv));
-  let at = 0;
-  const varint = (value: number): void => {
-    let v = value;
-    for (; v >= 0x80; v = Math.floor(v / 0x80)) out[at++] = (v % 0x80) | 0x80;
-    out[at++] = v;
-  };
-  const bytes = (tag: number, value: Bytes): void => {
-    if (value.length === 0) return;
-    out[at++] = tag;
-    varint(value.length);
-    out.set(value, at);
-    at += value.length;
-  };
-  const number = (tag: number, value: number): void => {
-    if (value === 0) return;
-    out[at++] = tag;
-    varint(value);
-  };
-  bytes(0x0a, kv.key);
-  if (kv.tombstone) return out;
-  number(0x10, kv.createRevision);
-  number(0x18, kv.modRevision);
-  number(0x20, kv.version);
-  bytes(0x2a, kv.value);
-  if (kv.lease !== 0n) {
-    out[at++] = 0x30;
-    let v = BigInt.asUintN(64, kv.lease);
-    for (; v >= 0x80n; v >>= 7n) out[at++] = Number(v & 0x7fn) | 0x80;
-    out[at++] = Number(v);
-  }
-  return out;
+function writeKeyValue(w: Writer, kv: StoredRevision): void {
+  if (kv.key.length > 0) w.u8(0x0a).bytes(kv.key);
+  if (kv.tombstone) return;
+  if (kv.createRevision !== 0) w.u8(0x10).varint(kv.createRevision);
+  if (kv.modRevision !== 0) w.u8(0x18).varint(kv.modRevision);
+  if (kv.version !== 0) w.u8(0x20).varint(kv.version);
+  if (kv.value.length > 0) w.u8(0x2a).bytes(kv.value);
+  if (kv.lease === 0n) return;
+  w.u8(0x30);
+  let v = BigInt.asUintN(64, kv.lease);
+  for (; v >= 0x80n; v >>= 7n) w.u8(Number(v & 0x7fn) | 0x80);
+  w.u8(Number(v));
 }
+
+/** A change as stored. A tombstone holds only its key. */
+export const encodeKeyValue = (kv: StoredRevision): Bytes => encodeWith(writeKeyValue, kv);
 
 /** Used again: a view of a new small array moves its bytes out of the heap, which costs more than the rest. */
 const REVISION = new Uint8Array(REVISION_BYTES);
 const REVISION_VIEW = new DataView(REVISION.buffer);
 
-/** A revision as 17 bytes: main and sub big-endian around `_`. */
-export function encodeRevision(main: number, sub: number): Bytes {
-  REVISION_VIEW.setBigUint64(0, BigInt(main));
+/** Valid until the next call. */
+function revisionBytes(main: number, sub: number): Bytes {
+  REVISION_VIEW.setUint32(0, Math.floor(main / 2 ** 32));
+  REVISION_VIEW.setUint32(4, main);
   REVISION_VIEW.setUint8(8, 0x5f);
-  REVISION_VIEW.setBigUint64(9, BigInt(sub));
-  return REVISION.slice();
+  REVISION_VIEW.setUint32(9, Math.floor(sub / 2 ** 32));
+  REVISION_VIEW.setUint32(13, sub);
+  return REVISION;
+}
+
+/** A revision as 17 bytes: main and sub big-endian around `_`. */
+export const encodeRevision = (main: number, sub: number): Bytes => revisionBytes(main, sub).slice();
+
+function writeBackendKey(w: Writer, change: StoredRevision): void {
+  w.raw(revisionBytes(change.modRevision, change.sub));
+  if (change.tombstone) w.u8(0x74);
 }
 
 /** The backend key of a change: its revision, and a `t` behind that of a tombstone. */
-export function encodeBackendKey(change: StoredRevision): Bytes {
-  const revision = encodeRevision(change.modRevision, change.sub);
-  if (!change.tombstone) return revision;
-  const out = new Uint8Array(REVISION_BYTES + 1);
-  out.set(revision);
-  out[REVISION_BYTES] = 0x74;
-  return out;
+export const encodeBackendKey = (change: StoredRevision): Bytes => encodeWith(writeBackendKey, change);
+
+/** Makes `w` hold just what hashes count of a change: its backend key, then its stored form. */
+export function setPair(w: Writer, change: StoredRevision): void {
+  w.reset();
+  writeBackendKey(w, change);
+  writeKeyValue(w, change);
 }
