@@ -5,6 +5,7 @@ import type { ApiError } from '#api/errors.ts';
 import type { MessageCodec } from '#api/wire.ts';
 import type { EventId } from '#kernel/brand.ts';
 import type { Bytes } from '#kernel/bytes.ts';
+import { extended } from '#kernel/plain.ts';
 import type { OpenCall } from '#etcd/state/calls.ts';
 import type { CallId } from '#etcd/contract/step.ts';
 import { httpEnd, httpMessage } from '#etcd/answers/gateway.ts';
@@ -41,7 +42,7 @@ export function answer<Response extends Headed>(
 ): void {
   const header = response.header ?? headerOf(m, 0n);
   const full = header.memberId === 0n ? headerOf(m, header.revision) : header;
-  answerWhole(m, id, method, { ...response, header: full }, Number(full.revision), cause);
+  answerWhole(m, id, method, extended(response, { header: full }), Number(full.revision), cause);
 }
 
 /** The same for the few answers that etcd gives without a header. */

@@ -71,6 +71,7 @@ const end = (m: Parts, event: EventId): void => {
 
 /** Looks at the transfers whose time has come. */
 export function onTransferTimers(m: Parts, cause: EventId): void {
+  if (m.transfers.length === 0) return;
   for (const [i, transfer] of [...m.transfers.entries()].toReversed()) {
     const isOver = coreOf(m).lead === transfer.target;
     if (transfer.lookAt > m.out.now) continue;

@@ -88,6 +88,6 @@ export function onPromoteMessage(
   if (outcome === ANSWERS['not-ready']) return fail(m, call, ERRORS.MemberLearnerNotReady, cause);
   if (outcome === ANSWERS['not-learner']) return fail(m, call, ERRORS.MemberNotLearner, cause);
   if (outcome === ANSWERS['not-found']) return fail(m, call, ERRORS.MemberNotFound, cause);
-  const members = readList(r, (inner) => toMemberMessage(decodeMember(inner.bytes().slice())));
+  const members = readList(r, (inner) => toMemberMessage(decodeMember(inner.copy())));
   answer(m, call, ClusterService.MemberPromote, { header: headerWithoutRevision(m), members }, cause);
 }

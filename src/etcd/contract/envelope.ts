@@ -3,7 +3,7 @@
  * does (X-Etcd-Cluster-ID): two clusters may have one member's addresses, and must not listen to each other.
  */
 
-import type { Bytes } from '#kernel/bytes.ts';
+import { partOf, type Bytes } from '#kernel/bytes.ts';
 import { DecodeError } from '#kernel/codec.ts';
 import type { ClusterId } from '#etcd/contract/ids.ts';
 
@@ -51,8 +51,8 @@ export function sealEnvelope(clusterId: ClusterId, message: Bytes): Bytes {
   return out;
 }
 
-/** Takes a message out of its envelope; it is a view into the bytes. @throws DecodeError */
+/** Takes a message out of its envelope; it may be a view into the bytes. @throws DecodeError */
 export function openEnvelope(bytes: Bytes): { readonly clusterId: ClusterId; readonly message: Bytes } {
   if (bytes.length <= ID_BYTES) throw new DecodeError(`a message between members of ${bytes.length} bytes`);
-  return { clusterId: clusterOf(bytes), message: bytes.subarray(ID_BYTES) };
+  return { clusterId: clusterOf(bytes), message: partOf(bytes, ID_BYTES, bytes.length) };
 }

@@ -105,9 +105,16 @@ const DEFAULT_SETTINGS: ServerSettings = {
   backendBatchLimit: 10_000,
 };
 
+/** Asked for in every step. */
+const IN_FORCE = new WeakMap<Partial<ServerSettings>, ServerSettings>();
+
 /** The settings in force. */
-export const settingsOf = (config: { readonly settings?: Partial<ServerSettings> }): ServerSettings =>
-  config.settings === undefined ? DEFAULT_SETTINGS : { ...DEFAULT_SETTINGS, ...config.settings };
+export function settingsOf({ settings }: { readonly settings?: Partial<ServerSettings> }): ServerSettings {
+  if (settings === undefined) return DEFAULT_SETTINGS;
+  let known = IN_FORCE.get(settings);
+  if (known === undefined) IN_FORCE.set(settings, (known = { ...DEFAULT_SETTINGS, ...settings }));
+  return known;
+}
 
 const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
 

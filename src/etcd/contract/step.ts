@@ -303,11 +303,11 @@ export interface StepOutput {
   readonly nextEvent: number;
   readonly status: MemberStatus;
   /** The cluster as this member knows it; only in the output of a step that changed it. */
-  readonly cluster?: RemoteCluster;
+  readonly cluster?: RemoteCluster | undefined;
   /** Only in the output of a step that changed them. */
-  readonly database?: DatabaseFacts;
+  readonly database?: DatabaseFacts | undefined;
   /** Set once, by its last step. */
-  readonly halt?: Halt;
+  readonly halt?: Halt | undefined;
 }
 
 /** A question of the page or a predicate; answering changes nothing and is not traced. The answer is plain data. */
@@ -316,6 +316,8 @@ export type Inspection =
   | { readonly type: 'raft' }
   /** Log cells from `from` up to and with `to`. */
   | { readonly type: 'log'; readonly from: number; readonly to: number }
+  /** The same as a list of Raft's entries, for checkers. */
+  | { readonly type: 'entries'; readonly from: number; readonly to: number }
   /** Keys in [key, rangeEnd) at a revision (0: newest), at most `limit`. */
   | { readonly type: 'keys'; readonly key: Bytes; readonly rangeEnd: Bytes; readonly revision: number; readonly limit: number }
   /**

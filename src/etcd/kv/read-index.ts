@@ -7,6 +7,7 @@
 import { ERRORS, type ApiError } from '#api/errors.ts';
 import { simTime, type EventId, type SimTime } from '#kernel/brand.ts';
 import type { Bytes } from '#kernel/bytes.ts';
+import { Reader, Writer } from '#kernel/codec.ts';
 import type { ReadState } from '#raft/state.ts';
 import { fail } from '#etcd/answers/answer.ts';
 import type { CallId } from '#etcd/contract/step.ts';
@@ -22,14 +23,10 @@ import type { PendingRead } from '#etcd/state/reads.ts';
 /** Time after which the question is asked again, µs. */
 export const READ_INDEX_RETRY_MICROS = 500_000;
 
-function contextOf(requestId: bigint): Bytes {
-  const bytes = new Uint8Array(8);
-  new DataView(bytes.buffer).setBigUint64(0, requestId);
-  return bytes;
-}
+/** Big-endian, where the codec is little-endian. */
+const contextOf = (requestId: bigint): Bytes => new Writer(8).u64(requestId).finish().toReversed();
 
-const requestOf = (context: Bytes): bigint =>
-  context.length === 8 ? new DataView(context.buffer, context.byteOffset, 8).getBigUint64(0) : 0n;
+const requestOf = (context: Bytes): bigint => (context.length === 8 ? new Reader(context.toReversed()).u64() : 0n);
 
 /** A call joins the next round. */
 export function requestRead(m: Parts, call: CallId, body: Bytes, cause: EventId): void {

@@ -18,6 +18,7 @@ import {
 import { ERRORS, type ApiError } from '#api/errors.ts';
 import { compareBytes, EMPTY_BYTES, type Bytes } from '#kernel/bytes.ts';
 import { assert } from '#kernel/assert.ts';
+import { extended } from '#kernel/plain.ts';
 import type { KeyValue } from '#mvcc/keys/record.ts';
 import type { MvccStore } from '#mvcc/store.ts';
 import type { WriteTxn } from '#mvcc/write-txn.ts';
@@ -50,7 +51,7 @@ export function applyTxn(store: MvccStore, openTxn: () => WriteTxn, r: TxnReques
   const txn = openTxn();
   const response = execute(txn, r, path);
   const { revision } = txn.end();
-  return applied({ ...response, header: revisionHeader(revision) });
+  return applied(extended(response, { header: revisionHeader(revision) }));
 }
 
 function pathOf(view: ReadView, r: TxnRequest): TxnPath {

@@ -69,7 +69,7 @@ function decode(bytes: Bytes): LeaseMessage {
       const ttl = BigInt.asIntN(64, r.u64());
       if (isRenewal) return { type, from, call, fact: { type: 'renewed', id, ttl } };
       const granted = r.u64();
-      return { type, from, call, fact: { type: 'remaining', id, ttl, granted, keys: readList(r, (inner) => inner.bytes().slice()) } };
+      return { type, from, call, fact: { type: 'remaining', id, ttl, granted, keys: readList(r, (inner) => inner.copy()) } };
     }
     case 'not-leader':
       return { type, from, call };

@@ -12,9 +12,10 @@ import type { Parts } from '#etcd/state/parts.ts';
 import { snapshotToSend } from '#etcd/snapshot/raft-snapshots.ts';
 
 export function sendMessages(m: Parts, messages: readonly Message[], cause: EventId): void {
-  const lastAck = messages.findLastIndex(({ type }) => type === 'MsgAppResp');
-  for (const [i, message] of messages.entries()) {
-    if (message.type === 'MsgAppResp' && i !== lastAck && !message.reject) continue;
+  let lastAck: Message | undefined;
+  for (const message of messages) if (message.type === 'MsgAppResp') lastAck = message;
+  for (const message of messages) {
+    if (message.type === 'MsgAppResp' && message !== lastAck && !message.reject) continue;
     if (m.machine.cluster.isRemoved(message.to)) continue;
     if (message.type === 'MsgHeartbeat') watchBeat(m, message, cause);
     send(m, message.type === 'MsgSnap' ? { ...message, snapshot: snapshotToSend(m, message.to, cause) } : message, cause);

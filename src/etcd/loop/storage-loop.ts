@@ -111,7 +111,7 @@ function submit(
   needsFlush: boolean,
   cause: EventId,
 ): PendingSave {
-  const { entries, hardState, snapshot } = what;
+  const { entries, hardState, snapshot, messages, committed } = what;
   let bytes = 0;
   if (snapshot !== undefined) {
     reach(m, 'raftBeforeSaveSnap');
@@ -123,14 +123,14 @@ function submit(
   const op = needsFlush ? ++m.loop.lastOp : 0;
   let event = cause;
   if (bytes > 0) {
-    const state = hardState ?? m.wal.position.state;
-    const fields = { bytes, entries: entries.length, lastIndex: m.wal.lastIndex, term: state.term, vote: state.vote, commit: state.commit };
-    event = m.out.emit('save-submitted', { op, ...fields, sync: needsFlush }, cause);
+    const { term, vote, commit } = hardState ?? m.wal.position.state;
+    const fields = { op, bytes, entries: entries.length, lastIndex: m.wal.lastIndex, term, vote, commit, sync: needsFlush };
+    event = m.out.emit('save-submitted', fields, cause);
   }
   m.metrics.add('walBytes', bytes);
   if (needsFlush) m.out.save({ op, target: snapshot === undefined ? 'wal' : 'snapshot', bytes, event });
   const isDone = !needsFlush || breaks(m.config, 'ack-before-flush') || (breaks(m.config, 'ack-alone') && isAlone(m));
-  const save = { op, ...what, event, since: m.out.now, isDone };
+  const save = { op, entries, hardState, snapshot, messages, committed, event, since: m.out.now, isDone };
   m.loop.saves.push(save);
   return save;
 }

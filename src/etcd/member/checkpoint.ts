@@ -115,11 +115,11 @@ export function restoreParts(config: MemberConfig, info: StartInfo, disk: Disk, 
   const wal = Wal.resume(disk, { nodeId: self, clusterId }, config.walSegmentBytes, decodeWalPosition(r));
   const owner: { loop: LoopState | undefined } = { loop: undefined };
   const sink = raftEventSink(out, owner);
-  const { node: raft, storage: log } = restoreState(r.bytes().slice(), raftSettings(config, self, sink), source);
+  const { node: raft, storage: log } = restoreState(r.copy(), raftSettings(config, self, sink), source);
   const image = readMachine(r, config, source);
   const machine = machineOf({
     ...image,
-    kv: new WatchableStore({ profile: storeProfile(config), leases: image.lessor }, image.kv.state(), decodeWatches(r.bytes().slice())),
+    kv: new WatchableStore({ profile: storeProfile(config), leases: image.lessor }, image.kv.state(), decodeWatches(r.copy())),
   });
   const loop = readLoop(r);
   owner.loop = loop;
@@ -149,9 +149,9 @@ export function restoreParts(config: MemberConfig, info: StartInfo, disk: Disk, 
     checks: CorruptionChecks.restore(r),
     v2: V2Calls.restore(r),
     v2Stats: PeerStats.restore(r),
-    held: readList(r, (inner) => decodePlain(inner.bytes().slice()) as unknown as InboxItem), // what saveParts wrote
+    held: readList(r, (inner) => decodePlain(inner.copy()) as unknown as InboxItem), // what saveParts wrote
     forwarded: readList(r, readForwarded),
-    leaseWaits: readList(r, (inner) => decodePlain(inner.bytes().slice()) as unknown as LeaseWait), // what saveParts wrote
+    leaseWaits: readList(r, (inner) => decodePlain(inner.copy()) as unknown as LeaseWait), // what saveParts wrote
     transfers: readList(r, readTransfer),
     halt: undefined,
   });
@@ -168,7 +168,7 @@ export function restoreParts(config: MemberConfig, info: StartInfo, disk: Disk, 
 function readForwarded(r: Reader): ForwardedCall {
   const waiting = { call: { client: r.varint(), call: r.varint() }, deadline: simTime(r.varint()) };
   const promote = nodeId(r.u64());
-  const question = decodePlain(r.bytes().slice()) as LeaseQuestion | null; // what saveParts wrote
+  const question = decodePlain(r.copy()) as LeaseQuestion | null; // what saveParts wrote
   const isSent = r.bool();
   if (question !== null) return { ...waiting, question, isSent };
   return promote === NO_NODE ? waiting : { ...waiting, promote };

@@ -2,7 +2,7 @@
 
 import { InternalRaftRequest } from '#api/gen/raft-internal.ts';
 import { WireError } from '#api/wire.ts';
-import { bytesOfText, fromUtf8, textOfBytes, type Bytes } from '#kernel/bytes.ts';
+import { bytesOfText, fromUtf8Between, textOfBytes, type Bytes } from '#kernel/bytes.ts';
 import { decodeConfChange, toV2 } from '#raft/membership/conf-change-entry.ts';
 import type { Entry } from '#raft/log/entry.ts';
 import { formatId } from '#etcd/contract/ids.ts';
@@ -14,7 +14,7 @@ const TEXT_MAX = 24;
 
 /** Bytes as short text; what is not printable becomes a dot. */
 function shortText(bytes: Bytes): string {
-  const text = fromUtf8(bytes.subarray(0, TEXT_MAX * 4)).replace(/[^\x20-\x7e\u00a0-\u{10ffff}]/gu, '.');
+  const text = fromUtf8Between(bytes, 0, Math.min(bytes.length, TEXT_MAX * 4)).replace(/[^\x20-\x7e\u00a0-\u{10ffff}]/gu, '.');
   return text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX - 1)}…` : text;
 }
 

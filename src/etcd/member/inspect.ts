@@ -2,7 +2,7 @@
 
 import { logIndex } from '#kernel/brand.ts';
 import { keyToBytes } from '#mvcc/keys/byte-key.ts';
-import type { Plain } from '#kernel/plain.ts';
+import { asPlain, type Plain } from '#kernel/plain.ts';
 import { NO_LIMIT, type Entry } from '#raft/log/entry.ts';
 import type { Inspection } from '#etcd/contract/step.ts';
 import { digestOf } from '#etcd/member/checkpoint.ts';
@@ -39,6 +39,8 @@ export function inspect(m: Parts, question: Inspection): Plain {
       return plain(raftAnswer(m));
     case 'log':
       return plain(logAnswer(m, question.from, question.to));
+    case 'entries':
+      return asPlain(entriesOf(m, question.from, question.to));
     case 'keys':
       return plain(keysAnswer(m, question));
     case 'changes':
@@ -119,20 +121,16 @@ function raftAnswer(m: Parts): RaftAnswer {
 
 function logAnswer(m: Parts, from: number, to: number): LogAnswer {
   const { log } = coreOf(m);
-  const first = log.firstIndex();
-  const last = log.lastIndex();
-  const lo = Math.max(from, first);
-  const hi = Math.min(to, last, lo + CELLS_MAX - 1);
-  const entries = lo > hi ? [] : entriesOf(m, lo, hi);
   const stable = m.log.lastIndex();
   const nameOf = (id: bigint): string => m.machine.cluster.list().find((member) => member.id === id)?.name ?? '';
   return {
-    firstIndex: first,
-    lastIndex: last,
+    firstIndex: log.firstIndex(),
+    lastIndex: log.lastIndex(),
     bootstrapTo: bootstrapEnd(m),
-    cells: entries.map((entry) => {
+    cells: entriesOf(m, from, to).map((entry) => {
       const isStable = entry.index <= stable && m.log.term(entry.index).ok && termAt(m, entry.index) === entry.term;
-      return { index: entry.index, term: entry.term, ...describeEntry(entry, nameOf), stable: isStable };
+      const { kind, label } = describeEntry(entry, nameOf);
+      return { index: entry.index, term: entry.term, kind, label, stable: isStable };
     }),
   };
 }
@@ -142,8 +140,12 @@ function termAt(m: Parts, index: number): number | undefined {
   return term.ok ? term.value : undefined;
 }
 
-function entriesOf(m: Parts, lo: number, hi: number): readonly Entry[] {
-  const found = coreOf(m).log.slice(logIndex(lo), logIndex(hi + 1), NO_LIMIT);
+function entriesOf(m: Parts, from: number, to: number): readonly Entry[] {
+  const { log } = coreOf(m);
+  const lo = Math.max(from, log.firstIndex());
+  const hi = Math.min(to, log.lastIndex(), lo + CELLS_MAX - 1);
+  if (lo > hi) return [];
+  const found = log.slice(logIndex(lo), logIndex(hi + 1), NO_LIMIT);
   return found.ok ? found.value : [];
 }
 

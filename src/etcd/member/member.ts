@@ -72,7 +72,7 @@ export class Member {
     out.wallOffset = info.wallOffset ?? 0;
     try {
       const member = new Member(startParts(config, info, folderDisk(disk, config.folder), out));
-      return { member, output: member.#run(() => member.#begin()) };
+      return { member, output: member.#run(undefined) };
     } catch (error) {
       const halt = haltOf(error, out);
       return { member: undefined, output: { wakeAt: undefined, ...out.take(), status: NO_STATUS, halt } };
@@ -90,29 +90,7 @@ export class Member {
 
   /** Takes one instant's items, in order, and gives out what they cause. */
   step(input: StepInput): StepOutput {
-    const m = this.#parts;
-    return this.#run(() => {
-      m.out.now = input.now;
-      m.out.wallOffset = input.wallOffset ?? 0;
-      for (const item of input.items) {
-        m.out.cause = item.cause;
-        takeItem(m, item);
-        if (m.halt !== undefined) return;
-      }
-      drive(m);
-      if (m.halt !== undefined) return;
-      releaseTick(m);
-      releaseHeld(m);
-      concludeCheck(m);
-      if (m.halt === undefined) drive(m);
-    });
-  }
-
-  /** Applies what is known to be committed; then its data may have to be compared before it goes on. */
-  #begin(): void {
-    drive(this.#parts);
-    this.#parts.machine.lessor.forgetUnstored();
-    if (this.#parts.halt === undefined) beginInitialCheck(this.#parts);
+    return this.#run(input);
   }
 
   /**
@@ -137,11 +115,13 @@ export class Member {
     return digestOf(this.#parts);
   }
 
-  #run(work: () => void): StepOutput {
+  /** @param input undefined for the first step */
+  #run(input: StepInput | undefined): StepOutput {
     const m = this.#parts;
     if (this.#halted) throw new AssertionError(`member ${formatId(m.self)} was stepped after it stopped`);
     try {
-      work();
+      if (input === undefined) begin(m);
+      else takeInput(m, input);
       if (m.halt === undefined) settle(m);
     } catch (error) {
       m.halt = haltOf(error, m.out);
@@ -151,14 +131,8 @@ export class Member {
     const wakeAt = halt === undefined ? nextWake(m) : undefined;
     const cluster = this.#toldCluster();
     const database = this.#toldDatabase();
-    return {
-      wakeAt,
-      ...m.out.take(),
-      status: statusOf(m),
-      ...(cluster === undefined ? {} : { cluster }),
-      ...(database === undefined ? {} : { database }),
-      ...(halt === undefined ? {} : { halt }),
-    };
+    const { messages, replies, saves, trace, nextEvent } = m.out.take();
+    return { wakeAt, messages, replies, saves, trace, nextEvent, status: statusOf(m), cluster, database, halt };
   }
 
   /** What the world has to be told of the cluster; undefined if it knows. */
@@ -179,6 +153,29 @@ export class Member {
     this.#toldOfDatabase = { confState, version, snapshotIndex };
     return { applied, snapshotIndex, members: remoteView(this.#parts).members, removed: cluster.removed().map(formatId), version };
   }
+}
+
+/** Applies what is known to be committed; then its data may have to be compared before it goes on. */
+function begin(m: Parts): void {
+  drive(m);
+  m.machine.lessor.forgetUnstored();
+  if (m.halt === undefined) beginInitialCheck(m);
+}
+
+function takeInput(m: Parts, input: StepInput): void {
+  m.out.now = input.now;
+  m.out.wallOffset = input.wallOffset ?? 0;
+  for (const item of input.items) {
+    m.out.cause = item.cause;
+    takeItem(m, item);
+    if (m.halt !== undefined) return;
+  }
+  drive(m);
+  if (m.halt !== undefined) return;
+  releaseTick(m);
+  releaseHeld(m);
+  concludeCheck(m);
+  if (m.halt === undefined) drive(m);
 }
 
 function takeItem(m: Parts, item: InboxItem): void {

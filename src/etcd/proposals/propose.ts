@@ -7,6 +7,7 @@ import { AuthService, MaintenanceService } from '#api/rpc.ts';
 import { BinaryWriter } from '#api/wire.ts';
 import { NO_NODE, simTime, type EventId } from '#kernel/brand.ts';
 import type { Bytes } from '#kernel/bytes.ts';
+import { extended } from '#kernel/plain.ts';
 import { NOBODY, ROOT, type AuthInfo } from '#auth/auth-store.ts';
 import { fail } from '#etcd/answers/answer.ts';
 import type { CallId } from '#etcd/contract/step.ts';
@@ -92,7 +93,7 @@ export function proposeOwn(m: Parts, body: RequestBody, cause: EventId, waiter: 
 
 const encodeRequest = (id: bigint, body: RequestBody, { username, revision }: AuthInfo): Bytes =>
   InternalRaftRequest.encode(
-    InternalRaftRequest.create({ ...body, header: { ID: id, username, authRevision: BigInt(revision) } }),
+    InternalRaftRequest.create(extended(body, { header: { ID: id, username, authRevision: BigInt(revision) } })),
   ).finish();
 
 /**

@@ -9,6 +9,7 @@ import { ClusterService, KVService, LeaseService, MaintenanceService, WatchServi
 import { Code, ERRORS, unimplemented, type ApiError } from '#api/errors.ts';
 import { WireError } from '#api/wire.ts';
 import type { Bytes } from '#kernel/bytes.ts';
+import { extended } from '#kernel/plain.ts';
 import { fail, isCounted } from '#etcd/answers/answer.ts';
 import { refuseMaintenance } from '#etcd/auth/permissions.ts';
 import { AUTH_HANDLERS } from '#etcd/requests/auth.ts';
@@ -84,7 +85,7 @@ export function openCall(m: Parts, { id, method, body, token, cause, requireLead
     cause,
   );
   const plain = { id, method, token, event, ...(requireLeader ? { requireLeader } : {}) };
-  const call: OpenCall = http === undefined ? plain : { ...plain, http };
+  const call: OpenCall = http === undefined ? plain : extended(plain, { http });
   m.calls.open(call);
   if (http === undefined && id.client !== INNER_CLIENT) m.metrics.add('clientReceivedBytes', body.length);
   if (isCounted(call)) {

@@ -84,7 +84,7 @@ export function readMachine(r: Reader, config: MemberConfig, blocks?: BlockSourc
   const lessor = Lessor.restore(r, config.electionMicros, checkpointing(config, cluster.version));
   const auth = AuthStore.restore(r);
   const v2 = readV2Store(r, NAMESPACES);
-  const read = decodeStore(r.bytes().slice(), lessor, blocks);
+  const read = decodeStore(r.copy(), lessor, blocks);
   const profile = storeProfile(config);
   // It may come from a member of another version.
   const state = read.profile === profile ? read : { ...read, profile };

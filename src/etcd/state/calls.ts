@@ -84,10 +84,11 @@ export class Calls {
   }
 
   close(id: CallId): void {
-    this.#open.delete(callKey(id));
-    this.#requiringLeader.delete(callKey(id));
-    this.#untaken.delete(callKey(id));
-    this.#deadlines.delete(callKey(id));
+    const key = callKey(id);
+    this.#open.delete(key);
+    this.#requiringLeader.delete(key);
+    this.#untaken.delete(key);
+    this.#deadlines.delete(key);
   }
 
   /** Gives a call a deadline, if it is still open. */

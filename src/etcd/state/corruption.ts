@@ -70,7 +70,7 @@ export class CorruptionChecks {
     const checks = new CorruptionChecks();
     checks.isInitialDue = r.bool();
     checks.at = simTime(r.varint());
-    const state = decodePlain(r.bytes().slice()) as unknown as Saved; // what save wrote
+    const state = decodePlain(r.copy()) as unknown as Saved; // what save wrote
     const isWhole = state !== null && 'hashes' in state;
     checks.round = (isWhole ? state.round : state) ?? undefined;
     checks.hashes = isWhole ? state.hashes : [];

@@ -121,7 +121,7 @@ export class InnerCalls {
   static restore(r: Reader): InnerCalls {
     const inner = new InnerCalls();
     inner.#lastCall = r.varint();
-    for (let n = r.varint(); n > 0; n--) inner.keep(decodePlain(r.bytes().slice()) as unknown as Recipe); // what save wrote
+    for (let n = r.varint(); n > 0; n--) inner.keep(decodePlain(r.copy()) as unknown as Recipe); // what save wrote
     return inner;
   }
 }

@@ -5,7 +5,7 @@
 
 import { NO_EVENT, type EventId, type NodeId, type SimTime } from '#kernel/brand.ts';
 import type { Bytes } from '#kernel/bytes.ts';
-import { encodePlain, type Plain } from '#kernel/plain.ts';
+import { encodePlain, extended, type Plain } from '#kernel/plain.ts';
 import { TraceWriter, type TraceFields, type TraceKind } from '#trace/event.ts';
 import type { CallId, OutMessage, Reply, SaveRequest } from '#etcd/contract/step.ts';
 import { sealEnvelope } from '#etcd/contract/envelope.ts';
@@ -84,8 +84,9 @@ export class Outbox {
   }
 
   reply(reply: ReplyBody, event: EventId): void {
-    if (reply.id.client === INNER_CLIENT && (reply.type === 'message' || reply.type === 'end')) this.#inner.push({ ...reply, event });
-    else this.#replies.push({ ...reply, event });
+    const whole = extended(reply, { event });
+    if (whole.id.client === INNER_CLIENT && (whole.type === 'message' || whole.type === 'end')) this.#inner.push(whole);
+    else this.#replies.push(whole);
   }
 
   /** Takes the replies to the member's own calls, in order. */

@@ -264,7 +264,7 @@ export const partsOf = (from: Parts): Parts => ({
 export const HELD_ITEMS_MAX = 4096;
 
 /** The core's state, for cheap reads. */
-export const coreOf = (m: Parts): Core => m.raft.state().core;
+export const coreOf = (m: Parts): Core => m.raft.core;
 export const isLeader = (m: Parts): boolean => coreOf(m).role.type === 'leader';
 
 /** µs: five seconds for disks and networks, and two elections (etcd's ReqTimeout). */

@@ -9,6 +9,7 @@
 import { eventIdFromNumber, nodeId, simTime, type EventId, type NodeId, type SimTime } from '#kernel/brand.ts';
 import type { Bytes } from '#kernel/bytes.ts';
 import type { Reader, Writer } from '#kernel/codec.ts';
+import { extended } from '#kernel/plain.ts';
 import type { CallId } from '#etcd/contract/step.ts';
 
 /** Who waits: a client's call, or the member itself. */
@@ -80,7 +81,7 @@ export class Proposals {
   /** The event that led to a proposal, as it was replaced by its proposing. */
   retrace(id: bigint, event: EventId): void {
     const proposal = this.#byId.get(id);
-    if (proposal !== undefined) this.#byId.set(id, { ...proposal, event });
+    if (proposal !== undefined) this.#byId.set(id, extended(proposal, { event }));
   }
 
   /** Whether it was not yet handed to the core. */
@@ -150,7 +151,7 @@ export class Proposals {
       const deadline = simTime(r.varint());
       const event = eventIdFromNumber(r.varint());
       const entry = r.bool() ? 'EntryConfChange' : 'EntryNormal';
-      proposals.#byId.set(id, { id, waiter, startedAt, deadline, event, entry, data: r.bytes().slice() });
+      proposals.#byId.set(id, { id, waiter, startedAt, deadline, event, entry, data: r.copy() });
     }
     for (let n = r.varint(); n > 0; n--) {
       const proposal = proposals.#byId.get(r.u64());

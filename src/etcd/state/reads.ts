@@ -74,7 +74,7 @@ export function readRead(r: Reader): PendingRead {
   const waiting = { event: eventIdFromNumber(r.varint()), since: simTime(r.varint()) };
   if (type === 'revoke') return { type, ...waiting, leases: readList(r, readLease) };
   const call = { client: r.varint(), call: r.varint() };
-  if (type === 'call') return { type, ...waiting, call, body: r.bytes().slice() };
+  if (type === 'call') return { type, ...waiting, call, body: r.copy() };
   if (type === 'renew') return { type, ...waiting, call, lease: readLease(r) };
   throw new DecodeError('unknown kind of waiting read');
 }

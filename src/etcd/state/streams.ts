@@ -108,8 +108,7 @@ export class SnapshotStreams {
   /** @throws DecodeError */
   static restore(r: Reader): SnapshotStreams {
     const streams = new SnapshotStreams();
-    for (let n = r.varint(); n > 0; n--)
-      streams.add({ call: { client: r.varint(), call: r.varint() }, file: r.bytes().slice(), sent: r.varint() });
+    for (let n = r.varint(); n > 0; n--) streams.add({ call: { client: r.varint(), call: r.varint() }, file: r.copy(), sent: r.varint() });
     return streams;
   }
 }

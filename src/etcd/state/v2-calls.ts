@@ -53,7 +53,7 @@ export class V2Calls {
 
   /** The calls that watch, in the order of their coming. */
   watches(): readonly CallId[] {
-    return [...this.#watches.values()];
+    return this.#watches.size === 0 ? [] : [...this.#watches.values()];
   }
 
   save(w: Writer): void {
@@ -66,7 +66,7 @@ export class V2Calls {
   static restore(r: Reader): V2Calls {
     const calls = new V2Calls();
     calls.hasAuthDirectories = r.bool();
-    const rows = decodePlain(r.bytes().slice()) as unknown as readonly { key: string; call: V2Call; id: CallId | undefined }[]; // what save wrote
+    const rows = decodePlain(r.copy()) as unknown as readonly { key: string; call: V2Call; id: CallId | undefined }[]; // what save wrote
     for (const { key, call, id } of rows) {
       calls.#open.set(key, call);
       if (id !== undefined) calls.#watches.set(key, id);
