@@ -8,6 +8,7 @@ import type { CallEvent } from '#ctl/program.ts';
 import { methodByPath } from '#api/rpc.ts';
 import { unreachable } from '#kernel/assert.ts';
 import type { EventId } from '#kernel/brand.ts';
+import { extended } from '#kernel/plain.ts';
 import type { Reply } from '#etcd/contract/step.ts';
 import type { AgendaItem, CallItem, Flight } from '#sim/state/agenda.ts';
 import { TAKEN_BYTES, type Call, type ClientActor } from '#sim/state/client.ts';
@@ -100,7 +101,7 @@ function accept(core: WorldCore, slot: Slot, item: AgendaItem): void {
         to: flight.to,
         sent: flight.sent,
       });
-      slot.inbox.push({ type: 'peer', message, cause, ...(decision === undefined ? {} : { decision }) });
+      slot.inbox.push(decision === undefined ? { type: 'peer', message, cause } : { type: 'peer', message, cause, decision });
       if (flight.kind === 'MsgSnap') confirmSnapshot(core, flight, cause);
       probePeers(core, slot, cause);
       return;
@@ -200,7 +201,7 @@ function named(item: CallItem, client: string): CallItem {
   return item.type === 'call' && item.token === '' ? { ...item, token: certificateToken(client) } : item;
 }
 
-const withCause = (item: CallItem, cause: EventId): InboxItem => ({ ...item, cause });
+const withCause = (item: CallItem, cause: EventId): InboxItem => extended(item, { cause });
 
 function deliverToClient(core: WorldCore, item: AgendaItem): void {
   const client = clientFor(core, item);

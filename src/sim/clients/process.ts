@@ -208,8 +208,8 @@ function openCall(core: WorldCore, client: ClientActor, process: Process, effect
       process: process.name,
       member,
       method: effect.method,
-      ...(effect.type === 'open' ? {} : { target: effect.target }),
       body: effect.body,
+      ...(effect.type === 'open' ? {} : { target: effect.target }),
     },
     nowOf(core),
   );

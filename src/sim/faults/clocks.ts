@@ -23,7 +23,10 @@ export function changeClock(core: WorldCore, owner: Slot | ClientActor, change: 
   const rate = change.rate ?? clock.rate;
   const offset = clock.offset + (change.jumpMicros ?? 0);
   // A rate of 1 that was never another stays exact.
-  owner.clock = rate === clock.rate ? { ...clock, offset } : { since: core.now, base: memberTime(owner, core.now), rate, offset };
+  owner.clock =
+    rate === clock.rate
+      ? { since: clock.since, base: clock.base, rate, offset }
+      : { since: core.now, base: memberTime(owner, core.now), rate, offset };
   if (rate === clock.rate) return;
   const later = (at: number): number => toGrid(core.now + (Math.max(0, at - core.now) * clock.rate) / rate);
   if ('wakeAt' in owner) {

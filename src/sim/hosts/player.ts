@@ -1,7 +1,7 @@
 /** Plays a world on members that answer at once. */
 
 import type { SimTime } from '#kernel/brand.ts';
-import { performWork, type SyncNodeHost } from '#sim/state/node-host.ts';
+import { performWork, type MemberResult, type SyncNodeHost } from '#sim/state/node-host.ts';
 import type { Instant, World } from '#sim/world/world.ts';
 
 /** Called after each instant; whatever looks on (checkers, conditions) may not change the world. */
@@ -11,7 +11,9 @@ export type AfterInstant = (instant: Instant) => void;
 export function playInstant(world: World, host: SyncNodeHost): Instant | undefined {
   if (world.nextInstantAt() === undefined) return undefined;
   const instant = world.collect();
-  world.complete(instant.work.map((work) => performWork(host, work)));
+  const results: MemberResult[] = [];
+  for (const work of instant.work) results.push(performWork(host, work));
+  world.complete(results);
   return instant;
 }
 

@@ -186,8 +186,8 @@ export function reseedSlot(slot: Slot, seed: number): void {
 
 /** The data directory that its process was started on last, or will be. */
 export function directoryOf({ config }: Slot): string {
-  const known = DIRECTORIES.get(config) ?? resolvePath(config.dataDir, HOME);
-  DIRECTORIES.set(config, known);
+  let known = DIRECTORIES.get(config);
+  if (known === undefined) DIRECTORIES.set(config, (known = resolvePath(config.dataDir, HOME)));
   return known;
 }
 

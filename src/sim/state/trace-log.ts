@@ -10,6 +10,8 @@ import { toHex, type Bytes } from '#kernel/bytes.ts';
 import { DecodeError, Reader, Writer } from '#kernel/codec.ts';
 
 const WORDS = 8;
+/** Blocks are hashed when so many bytes have come together: a call of the hash costs more than a short block. */
+const BATCH_BYTES = 16 * 1024;
 
 /** SHA-256 whose running state can be saved; the library's class keeps it to its subclasses. */
 class ResumableSha256 extends NobleSha256 {
@@ -43,6 +45,7 @@ export interface TraceSink {
 /** Mutable; owned by the world. */
 export class TraceLog {
   #hash = new ResumableSha256();
+  readonly #unhashed = new Writer();
   #bytes = 0;
   #latest: Bytes[] = [];
   #latestAt = -1;
@@ -50,14 +53,19 @@ export class TraceLog {
 
   append(block: Bytes, at: SimTime): void {
     if (block.length === 0) return;
-    if (at !== this.#latestAt) {
-      this.#latest = [];
-      this.#latestAt = at;
-    }
-    this.#latest.push(block);
-    this.#hash.update(block);
+    if (at === this.#latestAt) this.#latest.push(block);
+    else this.#latest = [block];
+    this.#latestAt = at;
+    if (this.#unhashed.length + block.length < BATCH_BYTES) this.#unhashed.raw(block);
+    else this.#hashOfAll().update(block);
     this.#bytes += block.length;
     this.sink?.block(block, at);
+  }
+
+  #hashOfAll(): ResumableSha256 {
+    this.#hash.update(this.#unhashed.view());
+    this.#unhashed.reset();
+    return this.#hash;
   }
 
   /** What was written in an instant, in blocks, if it is the latest that wrote; empty after a restore. */
@@ -72,15 +80,16 @@ export class TraceLog {
 
   /** Hex SHA-256 of all bytes so far. */
   digest(): string {
-    return toHex(this.#hash.clone().digest());
+    return toHex(this.#hashOfAll().clone().digest());
   }
 
   save(): Bytes {
-    return new Writer().varint(this.#bytes).bytes(this.#hash.save()).finish();
+    return new Writer().varint(this.#bytes).bytes(this.#hashOfAll().save()).finish();
   }
 
   restore(bytes: Bytes): void {
     const r = new Reader(bytes);
+    this.#unhashed.reset();
     this.#bytes = r.varint();
     this.#hash = new ResumableSha256().load(r.bytes());
   }

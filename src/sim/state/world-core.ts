@@ -175,6 +175,6 @@ export function rememberExit(core: WorldCore, process: string, end: ProcessEnd):
 /** Hands the world's and the clients' events of this moment to the trace, in the order of their actors. */
 export function flushEvents(core: WorldCore): void {
   const at = nowOf(core);
-  core.trace.append(core.events.take(), at);
-  for (const client of core.clients.values()) core.trace.append(client.events.take(), at);
+  if (core.events.hasEvents) core.trace.append(core.events.take(), at);
+  for (const { events } of core.clients.values()) if (events.hasEvents) core.trace.append(events.take(), at);
 }

@@ -96,10 +96,10 @@ const LARGE_BYTES = 32 * 1024;
 const LEASE_TTL = 2n;
 
 const pickKind = (weights: Weights, random: Prng): TrafficKind => {
-  const entries = Object.entries(weights) as readonly (readonly [TrafficKind, number])[]; // the record's own keys
-  let left = random.nextFloat() * entries.reduce((sum, [, weight]) => sum + weight, 0);
-  for (const [kind, weight] of entries) {
-    left -= weight;
+  const kinds = Object.keys(weights) as readonly TrafficKind[]; // the record's own keys
+  let left = random.nextFloat() * kinds.reduce((sum, kind) => sum + (weights[kind] ?? 0), 0);
+  for (const kind of kinds) {
+    left -= weights[kind] ?? 0;
     if (left < 0) return kind;
   }
   return 'get';

@@ -63,9 +63,16 @@ function ask(state: TrafficState): { readonly state: TrafficState; readonly effe
   const random = restorePrng(state.random);
   const { method, body } = drawCall(settings.mix, settings.keys, memory, random);
   const endpoint = settings.endpoints[state.endpoint % settings.endpoints.length] ?? '';
-  const call = memory.next;
+  const { client, next: call, revision, seen, lease } = memory;
   return {
-    state: { ...state, random: random.save(), memory: { ...memory, next: call + 1 }, call, method },
+    state: {
+      settings,
+      random: random.save(),
+      memory: { client, next: call + 1, revision, seen, lease },
+      call,
+      method,
+      endpoint: state.endpoint,
+    },
     effects: [
       { type: 'open', call, endpoint, method, body, token: '' },
       { type: 'timer', timer: TIMER, afterMicros: settings.timeoutMicros },
@@ -75,7 +82,8 @@ function ask(state: TrafficState): { readonly state: TrafficState; readonly effe
 
 /** The next request after a pause. @param moves to the next endpoint */
 function rest(state: TrafficState, isMoving: boolean, effects: readonly ProgramEffect[] = []): ProgramStep {
-  const next = { ...state, call: 0, endpoint: state.endpoint + (isMoving ? 1 : 0) };
+  const { settings, random, memory, method } = state;
+  const next: TrafficState = { settings, random, memory, call: 0, method, endpoint: state.endpoint + (isMoving ? 1 : 0) };
   return {
     state: asPlain(next),
     effects: [...effects, { type: 'timer', timer: TIMER, afterMicros: Math.max(1000, state.settings.pauseMicros) }],
@@ -85,7 +93,8 @@ function rest(state: TrafficState, isMoving: boolean, effects: readonly ProgramE
 function onCall(state: TrafficState, event: CallEvent): ProgramStep {
   switch (event.type) {
     case 'message': {
-      const next = { ...state, memory: learn(state.memory, state.method, event.body) };
+      const { settings, random, call, method, endpoint } = state;
+      const next: TrafficState = { settings, random, memory: learn(state.memory, method, event.body), call, method, endpoint };
       if (state.method !== LeaseService.LeaseKeepAlive.path) return { state: asPlain(next), effects: [] };
       return rest(next, false, [{ type: 'cancel', call: state.call }]);
     }
@@ -105,14 +114,20 @@ function onCall(state: TrafficState, event: CallEvent): ProgramStep {
 /** What an answer tells. */
 function learn(memory: TrafficMemory, method: string, body: Bytes): TrafficMemory {
   const heard = (revision: bigint | undefined, seen: Readonly<Record<string, number>> = memory.seen): TrafficMemory => ({
-    ...memory,
+    client: memory.client,
+    next: memory.next,
     revision: Math.max(memory.revision, Number(revision ?? 0n)),
     seen,
+    lease: memory.lease,
   });
-  const seeing = (kvs: readonly KeyValue[]): Readonly<Record<string, number>> => ({
-    ...memory.seen,
-    ...Object.fromEntries(kvs.map(({ key, modRevision }) => [fromUtf8(key), Number(modRevision)])),
-  });
+  const seeing = (kvs: readonly KeyValue[]): Readonly<Record<string, number>> => {
+    let { seen } = memory;
+    for (const { key, modRevision } of kvs) {
+      const name = fromUtf8(key);
+      if (seen[name] !== Number(modRevision)) seen = { ...seen, [name]: Number(modRevision) };
+    }
+    return seen;
+  };
   switch (method) {
     case KVService.Range.path: {
       const { header, kvs } = RangeResponse.decode(body);

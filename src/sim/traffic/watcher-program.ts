@@ -91,7 +91,8 @@ function onCall(state: WatcherState, event: CallEvent): ProgramStep {
     const last = events.at(-1)?.kv?.modRevision;
     return Math.max(revision, Number(last ?? header?.revision ?? 0n) + 1);
   });
-  const next = { ...state, from };
+  const { endpoints, pauseMicros, requireLeader, endpoint, call, nextCall } = state;
+  const next: WatcherState = { endpoints, pauseMicros, requireLeader, endpoint, call, nextCall, from };
   return canceled ? again(next, [{ type: 'cancel', call: state.call }]) : { state: asPlain(next), effects: [] };
 }
 

@@ -145,7 +145,13 @@ export const writerProgram: Program = {
 
   step(plain, event) {
     const old = plain as unknown as WriterState; // what start and this function returned before
-    const state: WriterState = { ...old, lanes: [...old.lanes] };
+    const state: WriterState = {
+      settings: old.settings,
+      lanes: [...old.lanes],
+      nextKey: old.nextKey,
+      nextCall: old.nextCall,
+      acked: old.acked,
+    };
     const effects: ProgramEffect[] = [];
     switch (event.type) {
       case 'call':

@@ -16,7 +16,9 @@ export interface Checkpoint {
 }
 
 export function encodeCheckpoint(checkpoint: Checkpoint): Bytes {
-  const w = new Writer(1 << 16);
+  // With room for all from the start: growing to megabytes takes as long as writing them.
+  const parts = checkpoint.members.flatMap((m) => [m.state, m.disk, ...m.stateBlocks, ...m.diskBlocks]);
+  const w = new Writer(parts.reduce((sum, part) => sum + (part?.length ?? 0) + 8, checkpoint.world.length + 64));
   w.bytes(checkpoint.world).varint(checkpoint.members.length);
   for (const member of checkpoint.members) {
     w.varint(member.actor).bool(member.state !== undefined);
@@ -49,7 +51,7 @@ export function writeBlocks(w: Writer, blocks: readonly Bytes[]): void {
 }
 
 /** Each is a copy: blocks live longer than what they came in. */
-export const readBlocks = (r: Reader): readonly Bytes[] => Array.from({ length: r.varint() }, () => r.bytes().slice());
+export const readBlocks = (r: Reader): readonly Bytes[] => Array.from({ length: r.varint() }, () => r.copy());
 
 /** Between two instants. */
 export function takeCheckpoint(world: World, host: SyncNodeHost): Checkpoint {

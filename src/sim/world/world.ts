@@ -23,7 +23,7 @@ import { deliver } from '#sim/clients/delivery.ts';
 import { haltMember, startMember } from '#sim/faults/processes.ts';
 import { canonicalCommand } from '#sim/run/command-schema.ts';
 import { toGrid } from '#sim/state/links.ts';
-import { memberTime, noteBegun, noteDatabase, reseedSlot, wallOffset, worldTime, type Slot } from '#sim/state/slot.ts';
+import { memberTime, noteBegun, noteDatabase, reseedSlot, worldTime, type Slot } from '#sim/state/slot.ts';
 import type { MemberResult, MemberWork } from '#sim/state/node-host.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import { COMMANDS_MAX, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
@@ -59,6 +59,16 @@ function canonicalTimed({ at, command }: TimedCommand): TimedCommand {
   const canonical = canonicalCommand(command);
   assert(canonical.type === 'ok', () => `the command at ${at} µs is sound`);
   return canonical.type === 'ok' ? { at, command: canonical.command } : { at, command };
+}
+
+function inOrderOf(work: readonly MemberWork[], results: readonly MemberResult[]): readonly MemberResult[] {
+  if (results.every(({ actor }, i) => actor === work[i]?.actor)) return results;
+  const sorted = results.toSorted((a, b) => a.actor - b.actor);
+  for (const [i, { actor }] of sorted.entries()) {
+    const expected = work[i]?.actor;
+    assert(actor === expected, () => `result of member ${actor}, expected member ${expected ?? 0}`);
+  }
+  return sorted;
 }
 
 /** Mutable; owned by its driver. See the head of this file. */
@@ -280,9 +290,11 @@ export class World {
     const at = this.nextInstantAt();
     assert(at !== undefined, 'there is a next instant');
     core.now = at ?? core.now;
-    const due = this.#foreseen.filter((command) => command.at <= core.now);
-    this.#commands.push(...due);
-    this.#foreseen = this.#foreseen.slice(due.length);
+    if (this.#foreseen.length > 0) {
+      const due = this.#foreseen.filter((command) => command.at <= core.now);
+      this.#commands.push(...due);
+      this.#foreseen = this.#foreseen.slice(due.length);
+    }
     this.#applyCommands();
     for (let item = core.agenda.take(core.now); item !== undefined; item = core.agenda.take(core.now)) deliver(core, item);
     const work: MemberWork[] = [];
@@ -317,7 +329,7 @@ export class World {
     }
     const { ops, inbox } = slot;
     if (inbox.length > 0) {
-      ops.push({ type: 'step', input: { now: memberTime(slot, core.now), ...wallOffset(slot), items: inbox } });
+      ops.push({ type: 'step', input: { now: memberTime(slot, core.now), wallOffset: slot.clock.offset, items: inbox } });
       slot.inbox = [];
     }
     if (ops.length === 0) return undefined;
@@ -331,10 +343,8 @@ export class World {
     assert(work !== undefined && results.length === work.length, () => `${results.length} results for ${work?.length ?? 'no'} members`);
     this.#awaiting = undefined;
     const core = this.#core;
-    const sorted = results.length < 2 ? results : [...results].sort((a, b) => a.actor - b.actor);
-    for (const [i, result] of sorted.entries()) {
-      const expected = work?.[i]?.actor;
-      assert(result.actor === expected, () => `result of member ${result.actor}, expected member ${expected ?? 0}`);
+    const sorted = inOrderOf(work, results);
+    for (const result of sorted) {
       for (const output of result.outputs) {
         core.trace.append(output.trace, nowOf(core));
         this.#note(result.actor, output);
@@ -342,7 +352,7 @@ export class World {
       }
     }
     for (const result of sorted) this.#send(result);
-    flushEvents(core);
+    core.trace.append(core.events.take(), nowOf(core)); // clients hear of it in later instants
   }
 
   /** What everybody may know at once: identity, status, next event. */
