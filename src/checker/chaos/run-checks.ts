@@ -5,7 +5,10 @@
 
 import { FORCED_FAILURE } from '#etcd/member/halt.ts';
 import type { ChangesAnswer } from '#etcd/contract/inspection.ts';
+import { describeEntry } from '#etcd/member/entry-label.ts';
+import { equalBytes } from '#kernel/bytes.ts';
 import type { Plain } from '#kernel/plain.ts';
+import type { Entry } from '#raft/log/entry.ts';
 import { checkHistory } from '#checker/promises/all.ts';
 import type { History } from '#checker/history/operations.ts';
 import { LivenessMonitor } from '#checker/raft/liveness.ts';
@@ -19,6 +22,11 @@ import type { SyncNodeHost } from '#sim/state/node-host.ts';
 import type { Instant, World } from '#sim/world/world.ts';
 import type { WorldListener } from '#sim/state/world-core.ts';
 
+/** Entries whose digest is remembered; a later one takes the place of an earlier one. */
+const DIGESTS_MAX = 1024;
+/** A longer entry is decoded faster than it is compared. */
+const COMPARED_BYTES_MAX = 1024;
+
 /** Mutable; one for each run. */
 export class RunChecks {
   readonly #safety: SafetyChecker;
@@ -27,6 +35,7 @@ export class RunChecks {
   readonly #crashes: Violation[] = [];
   /** Incarnation of each member whose end was looked at. */
   readonly #judged = new Map<number, number>();
+  readonly #digests = new Map<number, { readonly entry: Entry; readonly digest: number }>();
   readonly #live: LiveChecks;
   readonly #profile: string;
   readonly #clockRateMax: number;
@@ -48,7 +57,9 @@ export class RunChecks {
     this.#live = new LiveChecks(() => this.#world, profile, { keeps: true, clockRateMax: faults.clockRateMax });
     this.listener = this.#live.listener;
     this.#liveness = new LivenessMonitor(faults);
-    this.#safety = new SafetyChecker(names, { cells: (actor, from, to) => cellsOf(host.inspect(actor, { type: 'log', from, to })) });
+    this.#safety = new SafetyChecker(names, {
+      cells: (actor, from, to) => entriesOf(host.inspect(actor, { type: 'entries', from, to })).map((entry) => this.#cellOf(entry)),
+    });
     this.#replay = new ReplayRecorder(
       (actor, from, to) => changesOf(host.inspect(actor, { type: 'changes', from, to })),
       (revision) => this.#live.reachedAt(revision),
@@ -117,6 +128,18 @@ export class RunChecks {
     }
   }
 
+  /** Each member shows an entry, and again after each start: the same bytes are decoded once. */
+  #cellOf(entry: Entry): LogCellProbe {
+    const { index, term, type, data } = entry;
+    let known = this.#digests.get(index % DIGESTS_MAX);
+    if (known?.entry.type !== type || data.length > COMPARED_BYTES_MAX || !equalBytes(known.entry.data, data)) {
+      const { kind, label } = describeEntry(entry, () => '');
+      known = { entry, digest: digestOf(kind === 'normal' ? label : kind) }; // other labels name members
+      this.#digests.set(index % DIGESTS_MAX, known);
+    }
+    return { index, term, digest: known.digest };
+  }
+
   /** What clients were promised, over the whole run. */
   checkClients(): readonly Violation[] {
     return checkHistory(this.history(), this.replay, this.#profile, this.#clockRateMax);
@@ -143,18 +166,7 @@ function isDefect(slot: Slot): boolean {
   return isBegun(slot);
 }
 
-interface CellAnswer {
-  readonly index: number;
-  readonly term: number;
-  readonly kind: string;
-  readonly label: string;
-}
-
-/** Reads the answer to a question about the log. */
-function cellsOf(answer: Plain): readonly LogCellProbe[] {
-  const cells = (answer as { readonly cells?: readonly CellAnswer[] } | undefined)?.cells ?? []; // the member's LogAnswer
-  return cells.map(({ index, term, kind, label }) => ({ index, term, digest: digestOf(kind === 'normal' ? label : kind) })); // other labels name members as they are known now
-}
+const entriesOf = (answer: Plain): readonly Entry[] => (answer as unknown as readonly Entry[] | undefined) ?? []; // the member's answer
 
 const changesOf = (answer: Plain): ChangesAnswer => (answer as unknown as ChangesAnswer | undefined) ?? { changes: [] }; // the member's answer
 

@@ -17,6 +17,7 @@ import type { Violation } from '#checker/report/violation.ts';
 import { simTime, type NodeId, type SimTime } from '#kernel/brand.ts';
 import { fromUtf8 } from '#kernel/bytes.ts';
 import { createPrng } from '#kernel/prng.ts';
+import { extended } from '#kernel/plain.ts';
 import type { SyncNodeHost } from '#sim/state/node-host.ts';
 import { playInstant } from '#sim/hosts/player.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
@@ -103,10 +104,9 @@ class ChaosRun {
     this.#random = createPrng(plan.seed, 'chaos/faults');
     const names = memberConfigs(plan.seed, plan.options).map(({ name }) => name);
     this.#checks = new RunChecks(names, host, plan.options.profile, plan.mix);
-    const listener = {
-      ...this.#checks.listener,
+    const listener = extended(this.#checks.listener, {
       output: (_process: string, _stderr: boolean, data: Uint8Array) => this.#hear(fromUtf8(data)),
-    };
+    });
     const sink = plan.sink === undefined ? {} : { sink: plan.sink };
     this.#world = World.begin({ spec: newRunSpec(plan.seed, plan.options), programs: LOAD_PROGRAMS, listener, ...sink });
     this.#checks.attach(this.#world);
@@ -227,7 +227,7 @@ class ChaosRun {
   ): void {
     const before = this.#logs.get(actor);
     if (before?.incarnation === incarnation && firstIndex > before.lastIndex + 1) this.#installs++;
-    this.#logs.set(actor, { incarnation, lastIndex });
+    if (before?.incarnation !== incarnation || before.lastIndex !== lastIndex) this.#logs.set(actor, { incarnation, lastIndex });
   }
 
   /** Mends everything, ends the writers, and waits until all members are level. */

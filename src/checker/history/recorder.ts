@@ -157,7 +157,8 @@ export class HistoryRecorder {
   }
 
   #close(key: string, { index, operation }: OpenCall, outcome: Outcome, at: number): void {
-    const closed = { ...operation, outcome, returnedAt: outcome.type === 'unknown' ? Infinity : at };
+    const { client, call, member, request, invokedAt } = operation;
+    const closed = { client, call, member, request, invokedAt, outcome, returnedAt: outcome.type === 'unknown' ? Infinity : at };
     if (this.#keeps) this.#operations[index] = closed;
     this.#hooks.closed(closed);
     this.#calls.delete(key);
@@ -193,11 +194,14 @@ export class HistoryRecorder {
         if (response.compactRevision !== 0n) watch.compactRevision = Number(response.compactRevision);
         continue;
       }
-      const events = response.events.flatMap(({ type, kv, prevKv }): readonly WatchedEvent[] =>
-        kv === undefined
-          ? []
-          : [{ type: type === 0 ? 'put' : 'delete', kv: toVersion(kv), previous: prevKv === undefined ? undefined : toVersion(prevKv) }],
-      );
+      const events: WatchedEvent[] = [];
+      for (const { type, kv, prevKv } of response.events)
+        if (kv !== undefined)
+          events.push({
+            type: type === 0 ? 'put' : 'delete',
+            kv: toVersion(kv),
+            previous: prevKv === undefined ? undefined : toVersion(prevKv),
+          });
       const answer = { at, revision, events, fragment: response.fragment };
       if (this.#keeps) watch.answers.push(answer);
       this.#hooks.watched(watch, answer);

@@ -44,7 +44,7 @@ export class LiveChecks {
   /** Revision after an applied entry, by cluster. */
   readonly #revisions = new Map<string, Revisions>();
   /** Where each member's data lies. */
-  readonly #stores = new Map<number, string>();
+  readonly #stores = new Map<number, { readonly folder: string | undefined; readonly restores: number }>();
   /** Id of the cluster whose clients are checked: the first of the run, and another when none of its members runs. */
   #cluster: string | undefined;
   /** The newest term that anybody was seen to lead. */
@@ -122,16 +122,16 @@ export class LiveChecks {
 
   /** Looks at a member that did something. @param at virtual µs */
   look(at: number, slot: Slot): void {
-    const { status, actor, config } = slot;
+    const { status, actor, config, restores = 0 } = slot;
     if (status === undefined || status.term === 0) return;
-    const store = `${config.folder} ${slot.restores ?? 0}`;
     const known = this.#stores.get(actor);
-    this.#stores.set(actor, store);
+    const isOtherStore = known === undefined || known.folder !== config.folder || known.restores !== restores;
+    if (isOtherStore) this.#stores.set(actor, { folder: config.folder, restores });
     const slots = this.#world()?.core.slots ?? [];
     const isSuccessor = this.#isOfOtherCluster(slot) && !slots.some((other) => isRunning(other) && other.cluster?.id === this.#cluster);
     if (this.#cluster === undefined || isSuccessor) this.#cluster = slot.cluster?.id;
     // A store that was restored, or made to go on alone, begins a history of its own.
-    if ((known !== undefined && known !== store) || isSuccessor) {
+    if ((known !== undefined && isOtherStore) || isSuccessor) {
       this.#clients.forget();
       this.#v2.forget();
       this.#revisions.clear();
@@ -147,8 +147,8 @@ export class LiveChecks {
   /** Members of one cluster that applied the same entries have the same revision. */
   #checkRevision(at: number, { name, cluster }: Slot, { applied, revision }: NonNullable<Slot['status']>): void {
     const id = cluster?.id ?? '';
-    const revisions: Revisions = this.#revisions.get(id) ?? new Map<number, Shown>();
-    this.#revisions.set(id, revisions);
+    let revisions = this.#revisions.get(id);
+    if (revisions === undefined) this.#revisions.set(id, (revisions = new Map<number, Shown>()));
     this.board.checked('state-machine-safety', at);
     const known = revisions.get(applied);
     if (known === undefined) rememberIn(revisions, applied, { revision, by: name }, REVISIONS_MAX);

@@ -148,6 +148,7 @@ export class ClientChecks {
     const property = request.serializable ? 'serializable-read' : 'linearizability';
     const at = action.revision === 0 ? answered : action.revision;
     this.#board.checked(property, op.returnedAt);
+    let by: string | undefined;
     for (const kv of result.kvs) {
       const last = this.known.lastAt(kv.key, at);
       if (kv.mod > at) this.#against(property, op, `shows ${JSON.stringify(kv.key)} of revision ${kv.mod}, asked at revision ${at}`);
@@ -158,7 +159,7 @@ export class ClientChecks {
           `read ${JSON.stringify(kv.key)} as ${versionText(kv)} at revision ${at}, after it had been changed at revision ${last.revision}`,
           last.by,
         );
-      this.#learn(op, kv.key, kv.mod, kv.value, kv, operationText(op));
+      this.#learn(op, kv.key, kv.mod, kv.value, kv, (by ??= operationText(op)));
     }
   }
 

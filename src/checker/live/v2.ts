@@ -73,13 +73,14 @@ export class V2Checks {
 
   /** Hears one event of a client's call. @param at virtual µs */
   hear(client: string, call: number, event: ClientCallEvent, at: number): void {
+    if (event.type !== 'open' && this.#open.size === 0) return;
     const name = `${client}#${call}`;
     if (event.type === 'open') {
       const { target } = event;
       if (target === undefined || !target.startsWith(PATH) || /[?&](?:wait|recursive)=true/.test(target)) return;
       const isQuorum = event.method !== 'GET' || /[?&]quorum=true/.test(target);
       const common = { name, session: `${client} ${event.member}`, method: event.method, target, isQuorum, invokedAt: at };
-      this.#open.set(name, { ...common, floor: this.#newest, status: 0, index: 0, body: '' });
+      this.#open.set(name, { floor: this.#newest, status: 0, index: 0, body: '', ...common });
       return;
     }
     const request = this.#open.get(name);

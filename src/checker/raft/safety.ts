@@ -44,6 +44,12 @@ interface Committed extends Place {
   readonly by: string;
 }
 
+/** The digest of a log up to an entry, and who showed it first. */
+interface Chain {
+  readonly chain: number;
+  readonly by: string;
+}
+
 /** Violations kept; a broken run would fill memory otherwise. */
 const VIOLATIONS_MAX = 100;
 
@@ -59,8 +65,8 @@ export class SafetyChecker {
   readonly #members: Watched[];
   /** Leader by term. */
   readonly #leaders = new Map<number, { readonly name: string; readonly id: NodeId }>();
-  /** Chain by index and term: two logs with an entry of one index and term are the same up to it. */
-  readonly #chains = new Map<string, { readonly chain: number; readonly by: string }>();
+  /** Chain by term and index: two logs with an entry of one index and term are the same up to it. */
+  readonly #chains = new Map<number, Map<number, Chain>>();
   readonly #committed = new Map<number, Committed>();
   #commitMax = 0;
   /** Revision after an applied index. */
@@ -151,9 +157,10 @@ export class SafetyChecker {
   }
 
   #checkMatching(at: SimTime, member: Watched, index: number, term: number, chain: number): void {
-    const key = `${index}/${term}`;
-    const known = this.#chains.get(key);
-    if (known === undefined) this.#chains.set(key, { chain, by: member.name });
+    let chains = this.#chains.get(term);
+    if (chains === undefined) this.#chains.set(term, (chains = new Map<number, Chain>()));
+    const known = chains.get(index);
+    if (known === undefined) chains.set(index, { chain, by: member.name });
     else if (known.chain !== chain)
       this.#report(
         'log-matching',
@@ -177,7 +184,7 @@ export class SafetyChecker {
           `committed without an entry there (its log ends at ${status.lastIndex})`,
         );
       } else if (known === undefined) {
-        this.#committed.set(index, { ...place, by: member.name });
+        this.#committed.set(index, { term: place.term, chain: place.chain, by: member.name });
         this.#commitMax = Math.max(this.#commitMax, index);
       } else if (known.term !== place.term || (known.chain !== undefined && place.chain !== undefined && known.chain !== place.chain)) {
         this.#report(

@@ -8,9 +8,8 @@
 
 import type { MemberStatus } from '#etcd/contract/step.ts';
 import { NO_NODE, simTime, type NodeId } from '#kernel/brand.ts';
-import { fromUtf8, type Bytes } from '#kernel/bytes.ts';
+import { fromLatin1, type Bytes } from '#kernel/bytes.ts';
 import { Reader } from '#kernel/codec.ts';
-import { forEachRecord } from '#trace/event.ts';
 import { Durable } from '#checker/raft/durable.ts';
 import { rememberIn } from '#checker/report/remember.ts';
 import type { Scoreboard } from '#checker/report/scoreboard.ts';
@@ -76,8 +75,12 @@ export class TraceChecks {
       member = newMember(who);
       this.#members.set(actor, member);
     }
-    const own = member;
-    forEachRecord(trace, (record) => this.#read(own, who, record));
+    const r = new Reader(trace);
+    while (!r.done) {
+      const end = r.varint() + r.offset;
+      this.#read(member, who, r, trace, end);
+      r.skip(end - r.offset);
+    }
   }
 
   /** When a member had applied a revision first (virtual µs), also one that died in the same step. */
@@ -141,8 +144,8 @@ export class TraceChecks {
     return fresh;
   }
 
-  #read(member: Member, who: TracedMember, record: Bytes): void {
-    const r = new Reader(record);
+  /** Reads as much as is needed of the record of `trace` at which `r` stands, and which ends at `end`. */
+  #read(member: Member, who: TracedMember, r: Reader, trace: Bytes, end: number): void {
     r.varint(); // id
     r.varint(); // cause
     r.varint(); // time by the member's clock
@@ -151,7 +154,7 @@ export class TraceChecks {
         r.varint(); // length of the event
         return this.#onRaft(member, who, r);
       case KINDS.sent:
-        return this.#onSent(member, who, r);
+        return this.#onSent(member, who, r, trace);
       case KINDS.submitted:
         return member.durable.submitted({
           op: r.varint(),
@@ -169,7 +172,7 @@ export class TraceChecks {
         r.varint(); // entries
         return this.#onRecovered(member, who, r.varint(), r.varint(), r.varint());
       case KINDS.applied:
-        return this.#onApplied(who, r, record);
+        return this.#onApplied(who, r, trace, end);
       default:
     }
   }
@@ -280,12 +283,12 @@ export class TraceChecks {
     }
   }
 
-  #onSent(member: Member, who: TracedMember, r: Reader): void {
+  #onSent(member: Member, who: TracedMember, r: Reader, trace: Bytes): void {
     const to = r.u64();
-    const kind = r.bytes();
+    const length = r.varint();
     // Most names differ in length: those cost no string.
-    if (kind.length !== APPEND_ANSWER.length && kind.length !== VOTE_ANSWER.length) return;
-    const name = fromUtf8(kind);
+    if (length !== APPEND_ANSWER.length && length !== VOTE_ANSWER.length) return;
+    const name = fromLatin1(trace, r.skip(length), r.offset);
     if (name !== APPEND_ANSWER && name !== VOTE_ANSWER) return;
     const { durable } = member;
     const term = r.varint();
@@ -309,13 +312,13 @@ export class TraceChecks {
       );
   }
 
-  #onApplied(who: TracedMember, r: Reader, record: Bytes): void {
+  #onApplied(who: TracedMember, r: Reader, trace: Bytes, end: number): void {
     let digest = 0x811c9dc5;
-    for (let i = r.offset; i < record.length; i++) digest = Math.imul(digest ^ (record[i] ?? 0), 0x01000193);
+    for (let i = r.offset; i < end; i++) digest = Math.imul(digest ^ (trace[i] ?? 0), 0x01000193);
     const index = r.varint();
     const term = r.varint();
-    r.bytes(); // what it was
-    r.bytes(); // its key
+    r.skip(r.varint()); // what it was
+    r.skip(r.varint()); // its key
     const revision = r.varint();
     if (!this.#reached.has(revision)) rememberIn(this.#reached, revision, this.#at, REMEMBERED_MAX);
     const cluster = this.#cluster(who);

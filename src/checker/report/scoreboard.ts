@@ -18,6 +18,7 @@ export interface Standing {
 export class Scoreboard {
   readonly #standings = new Map<Property, { since: number; checks: number; violation: Violation | undefined }>();
   readonly #fresh: Violation[] = [];
+  #isClean = true;
 
   /** A property was looked at and nothing is wrong with it so far. */
   checked(property: Property, at: number): void {
@@ -31,6 +32,7 @@ export class Scoreboard {
     const standing = this.#standings.get(violation.property);
     if (standing === undefined || standing.violation !== undefined) return;
     standing.violation = violation;
+    this.#isClean = false;
     this.#fresh.push(violation);
   }
 
@@ -44,8 +46,7 @@ export class Scoreboard {
   }
 
   get isClean(): boolean {
-    for (const { violation } of this.#standings.values()) if (violation !== undefined) return false;
-    return true;
+    return this.#isClean;
   }
 
   /** First violations that were found since the last call. */
@@ -63,5 +64,6 @@ export class Scoreboard {
     if (!Array.isArray(saved)) return;
     const standings = saved as unknown as readonly (readonly [Property, Standing])[]; // written by save, behind a CRC
     for (const [property, standing] of standings) this.#standings.set(property, { ...standing });
+    this.#isClean = this.violations.length === 0;
   }
 }
