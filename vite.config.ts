@@ -9,17 +9,16 @@ import { REAL_PAGE, realPage } from './tools/vite/real-page.ts';
 import { LongestFirst } from './tools/testing/test-order.ts';
 
 const TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx', 'tools/**/*.test.ts'];
-/** They replace modules of the engine for themselves, and so need modules of their own. */
-const REPLACING = ['src/host/past/older-engine.test.ts', 'src/host/share/released.test.ts'];
 /** They talk to real programs over real sockets, by the clock on the wall: `npm test` gives them priority. */
 const SOCKETS = ['src/server/**/*.test.ts', 'src/cli/{playground,differential}/*.test.ts', 'src/cli/conformance/**/ports*.test.ts'];
+const LOADER = new URL('./tools/testing/unit-loader.mjs', import.meta.url).href;
 /**
  * Node loads the source by itself, and vitest only the tests. In modules that vitest loads each use of an import is a
  * call of a getter, which makes the engine a fifth slower.
  */
 const LOADED_BY_NODE = {
   // Compiling is a sixth of the time: less is inlined, and nothing is compiled twice.
-  execArgv: ['--import', '@oxc-node/core/register', '--max-inlined-bytecode-size-cumulative=150', '--no-flush-bytecode'],
+  execArgv: ['--import', LOADER, '--max-inlined-bytecode-size-cumulative=150', '--no-flush-bytecode'],
   server: { deps: { external: [/\/src\/.*(?<!\.test)\.ts$/] } },
 };
 
@@ -53,9 +52,8 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     // The engine's modules keep no state: loading them anew for each file took most of the time of most files.
     projects: [
-      { extends: true, test: { name: 'unit', include: TESTS, exclude: [...REPLACING, ...SOCKETS], isolate: false, ...LOADED_BY_NODE } },
+      { extends: true, test: { name: 'unit', include: TESTS, exclude: SOCKETS, isolate: false, ...LOADED_BY_NODE } },
       { extends: true, test: { name: 'sockets', include: SOCKETS, isolate: false, ...LOADED_BY_NODE } },
-      { extends: true, test: { name: 'replacing', include: REPLACING } },
     ],
     // Against what hangs, also on a machine that does twenty things at once: no test is about its own time.
     testTimeout: 600_000,

@@ -29,13 +29,12 @@ function browserStage(name, args = []) {
   };
 }
 
-/** A stage of tests in Node, by their projects in `vite.config.ts`. */
-function vitestStage(name, projects) {
+/** A stage of tests in Node, named as their project in `vite.config.ts`. */
+function vitestStage(name) {
   const file = `reports/${name}.json`;
-  const chosen = projects.map((project) => `--project=${project}`);
   return {
     name,
-    steps: [['unit', ...chosen, '--reporter=default', '--reporter=json', `--outputFile.json=${file}`]],
+    steps: [['unit', `--project=${name}`, '--reporter=default', '--reporter=json', `--outputFile.json=${file}`]],
     report: { file, read: vitestReport },
   };
 }
@@ -61,7 +60,7 @@ export const STAGES = [
     missing: () => (existsSync(recorded) ? undefined : 'what real etcd answered is not recorded on this machine (../shared/conformance)'),
   },
   {
-    ...vitestStage('unit', ['unit', 'replacing']),
+    ...vitestStage('unit'),
     nice: LOW,
     // Each worker loads and optimizes the engine for itself, which takes a minute.
     envBesideBrowser: { VITEST_MAX_WORKERS: String(Math.ceil(availableParallelism() / 2)) },
@@ -71,7 +70,7 @@ export const STAGES = [
     steps: [['try-package']],
     missing: () => (spawnSync('git', ['--version']).status === 0 ? undefined : 'git is not installed'),
   },
-  { ...vitestStage('sockets', ['sockets']), needsEtcd: true },
+  { ...vitestStage('sockets'), needsEtcd: true },
   browserStage('engines', ['--config', 'e2e/engines/playwright.config.ts']),
   browserStage('browser'),
 ];

@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { standInFor } from './other-engine-hook.mjs';
 
 /**
  * Tests of the folders that `MUTATION_TESTS` names, comma between them (tools/testing/mutation.mjs); chaos runs are too
@@ -9,6 +10,17 @@ import { defineConfig } from 'vitest/config';
 const folders = (process.env['MUTATION_TESTS'] ?? 'src/raft').split(',');
 
 export default defineConfig({
+  // Here vitest loads all modules, and Node's hook sees none.
+  plugins: [
+    {
+      name: 'playground:other-engine',
+      enforce: 'pre',
+      resolveId(specifier, importer) {
+        const standIn = standInFor(specifier, importer);
+        return standIn === undefined ? undefined : this.resolve(standIn, importer);
+      },
+    },
+  ],
   test: {
     include: folders.map((folder) => `${folder}/**/*.test.ts`),
     exclude: ['**/*chaos*.test.ts', '**/broken-cores.test.ts'],

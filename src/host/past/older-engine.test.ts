@@ -1,34 +1,13 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { createPrng } from '#kernel/prng.ts';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { resetEngine, setEngine } from '#host/testing/other-engine.ts';
 import { Page } from '#host/testing/test-page.ts';
 import { FakeStorage } from '#host/testing/test-tab.ts';
 import type { Notice } from '#view/conductor.ts';
 
 const SECOND = 1_000_000;
 
-/**
- * The engine of the page that is opened next: its version, and whether it draws other latencies than the one before.
- */
-const engine = vi.hoisted(() => ({ version: '8', isOther: false }));
-
-vi.mock('#sim/run/engine-version.ts', () => ({
-  get ENGINE_VERSION(): string {
-    return engine.version;
-  },
-}));
-
-vi.mock('#kernel/prng.ts', async (importOriginal) => {
-  const original = await importOriginal<{ createPrng: typeof createPrng }>();
-  return {
-    ...original,
-    createPrng: (seed: number, name: string) => original.createPrng(engine.isOther ? seed + 1 : seed, name),
-  };
-});
-
-beforeEach(() => {
-  engine.version = '8';
-  engine.isOther = false;
-});
+beforeEach(() => setEngine('8'));
+afterEach(resetEngine);
 
 /** A page whose run has a past of more than one checkpoint, standing still. */
 async function played(): Promise<Page> {
@@ -58,7 +37,7 @@ describe('a stored run of another version of the engine', () => {
     const before = await played();
     const now = Math.floor(before.frame.now);
     const keys = await before.keys('etcd-1');
-    engine.version = '9';
+    setEngine('9');
     const page = await before.reload();
     expect(page.notices).toEqual([{ type: 'restored', now, older: 'goes-on' }]);
     expect(page.frame.now).toBe(now);
@@ -83,8 +62,7 @@ describe('a stored run of another version of the engine', () => {
     const before = await played();
     const now = Math.floor(before.frame.now);
     const keys = await before.keys('etcd-1');
-    engine.version = '9';
-    engine.isOther = true;
+    setEngine('9', { isOther: true });
     const page = await before.reload();
     expect(page.frame.now).toBe(now);
     expect(await page.keys('etcd-1')).toEqual(keys);
@@ -110,8 +88,7 @@ describe('a run file of another version of the engine', () => {
     const before = await played();
     const keys = await before.keys('etcd-1');
     const { file } = await before.conductor.share({ at: String(Math.floor(before.frame.now)), time: 'stands' });
-    engine.version = '9';
-    engine.isOther = true;
+    setEngine('9', { isOther: true });
     const page = await new Page(new FakeStorage()).boot();
     await page.conductor.openRun(file);
     expect(page.notices).toEqual([{ type: 'other-engine', made: '8', present: '9', isWhole: true }]);
@@ -125,10 +102,10 @@ describe('a run file of another version of the engine', () => {
   it('without a state, or with a damaged one, is played from its commands, and whether its trace is still the same is told', async () => {
     const shared = await (await played()).conductor.share();
     const file = shared.file.replace(/("state": ")[^"]{40}/, '$1');
-    engine.version = '9';
+    setEngine('9');
     const other = { type: 'other-engine', made: '8', present: '9' };
     expect(await toldOf(file)).toMatchObject([other, { type: 'trace-compared', same: true, made: '8' }]);
-    engine.isOther = true;
+    setEngine('9', { isOther: true });
     expect(await toldOf(file)).toMatchObject([other, { type: 'trace-compared', same: false, made: '8' }]);
   });
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { unpack } from '#host/testing/packed-files.ts';
-import type { createPrng } from '#kernel/prng.ts';
+import { resetEngine, setEngine } from '#host/testing/other-engine.ts';
 import { readGivenRun } from '#host/share/link.ts';
 import { Page } from '#host/testing/test-page.ts';
 import { FakeStorage } from '#host/testing/test-tab.ts';
@@ -9,26 +9,7 @@ import { FakeStorage } from '#host/testing/test-tab.ts';
 const SECOND = 1_000_000;
 const FOLDER = new URL('../../../e2e/released/version-1/', import.meta.url);
 
-/**
- * The engine of the page that is opened next: its version, and whether it draws other latencies than the one that was
- * released.
- */
-const engine = vi.hoisted(() => ({ version: undefined as string | undefined, isOther: false }));
-
-vi.mock('#sim/run/engine-version.ts', async (importOriginal) => {
-  const original = await importOriginal<{ readonly ENGINE_VERSION: string }>();
-  return {
-    get ENGINE_VERSION(): string {
-      return engine.version ?? original.ENGINE_VERSION;
-    },
-  };
-});
-
-vi.mock('#kernel/prng.ts', async (importOriginal) => {
-  const original = await importOriginal<{ readonly createPrng: typeof createPrng }>();
-  const drawn: typeof createPrng = (seed, name) => original.createPrng(engine.isOther ? seed + 1 : seed, name);
-  return { ...original, createPrng: drawn };
-});
+afterEach(resetEngine);
 
 /** A browser in which a released page was used. */
 function browserWith(session: string): FakeStorage {
@@ -66,8 +47,7 @@ async function answer(page: Page, line: string): Promise<string> {
 
 describe.each(ENGINES)('what the first released page stored, met by $engine', ({ version, isOther }) => {
   const reopen = async (session: string): Promise<Page> => {
-    engine.version = version;
-    engine.isOther = isOther;
+    setEngine(version, { isOther });
     const page = await new Page(browserWith(session)).boot();
     const older = version === RELEASED ? {} : { older: 'goes-on' };
     expect(page.notices).toEqual([{ type: 'restored', now: page.frame.now, ...older }]);
@@ -112,8 +92,7 @@ describe.each(ENGINES)('what the first released page stored, met by $engine', ({
 });
 
 it('what the first released page stored is carried over, wherever the tab ends on the way', async () => {
-  engine.version = RELEASED;
-  engine.isOther = false;
+  setEngine(RELEASED);
   const storage = browserWith('everything');
   const moments = [storage.copy()];
   storage.onWrite = () => void moments.push(storage.copy());
