@@ -1,6 +1,6 @@
 /** Many seeded runs of one size: what "safe" means in the test suite. */
 
-import { runChaos } from '#checker/chaos/run.ts';
+import { runChaos, type ChaosResult } from '#checker/chaos/run.ts';
 import { DEFAULT_MIX, FAULT_MIXES, type FaultMix } from '#checker/faults/mix.ts';
 import { seedPlan } from '#checker/chaos/seed-plan.ts';
 import { violationText } from '#checker/report/violation.ts';
@@ -23,6 +23,19 @@ export interface SeedsResult {
 /** Every fifth seed is calm enough for the cluster to accept changes of its membership. */
 const mixOf = (seed: number): FaultMix => (seed % 5 === 0 ? (FAULT_MIXES['membership'] ?? DEFAULT_MIX) : DEFAULT_MIX);
 
+/** Test files of one worker share it, and some of them count the same run. */
+const results = new Map<string, ChaosResult>();
+
+/** A run that was played before is played again only for its trace. */
+function runSeed(nodes: number, seed: number, mix: FaultMix, sink?: TraceSink): ChaosResult {
+  const plan = seedPlan(seed, nodes, MICROS, mix);
+  if (sink !== undefined) return runChaos({ ...plan, sink }, createEtcdHost());
+  const key = JSON.stringify([nodes, seed, mix]);
+  const result = results.get(key) ?? runChaos(plan, createEtcdHost());
+  results.set(key, result);
+  return result;
+}
+
 /** Runs the seeds `from` up to and with `to`. @param fixed takes the place of the seed's own mix */
 export function runSeeds(nodes: number, from: number, to: number, fixed?: FaultMix, sink?: TraceSink): SeedsResult {
   const violations: string[] = [];
@@ -33,7 +46,7 @@ export function runSeeds(nodes: number, from: number, to: number, fixed?: FaultM
   let installs = 0;
   for (let seed = from; seed <= to; seed++) {
     const mix = fixed ?? mixOf(seed);
-    const result = runChaos({ ...seedPlan(seed, nodes, MICROS, mix), ...(sink === undefined ? {} : { sink }) }, createEtcdHost());
+    const result = runSeed(nodes, seed, mix, sink);
     acknowledged += result.acknowledged;
     changes += result.changes;
     transfers += result.transfers;

@@ -12,6 +12,15 @@ import { hasRecordings, pastedLog, plainLogs, recordings, type Recording } from 
 import { tellAll } from '#incident/testing/tell-all.ts';
 import { utf8 } from '#kernel/bytes.ts';
 
+const told = new Map<Recording, Incident>();
+
+/** What the logs tell as they were recorded: every other form is held against it. */
+function toldPlainly(recording: Recording): Incident {
+  const incident = told.get(recording) ?? tellAll(plainLogs(recording));
+  told.set(recording, incident);
+  return incident;
+}
+
 const leadersOf = ({ events }: Incident): readonly string[] =>
   events.flatMap(({ what, term, member }) => (what === 'leader' ? [`${term} ${member}`] : []));
 
@@ -79,7 +88,7 @@ const CHANGED: readonly (readonly [string, (recording: Recording) => readonly Gi
 
 describe.skipIf(!hasRecordings)('the logs of a real incident (skipped without ../shared)', () => {
   it.each(recordings.map((recording) => [recording.name, recording] as const))('tell what was done: %s', (_name, recording) => {
-    const incident = tellAll(plainLogs(recording));
+    const incident = toldPlainly(recording);
     expect(leadersOf(incident)).toEqual(
       recording.events.flatMap(({ what, term, member }) => (what === 'leader' ? [`${term} ${member}`] : [])),
     );
@@ -98,8 +107,7 @@ describe.skipIf(!hasRecordings)('the logs of a real incident (skipped without ..
   });
 
   it.each([...CHANGED, ...FORMS])('tell the same %s', (_name, form) => {
-    for (const recording of recordings)
-      expect(linesOf(tellAll(form(recording))), recording.name).toEqual(linesOf(tellAll(plainLogs(recording))));
+    for (const recording of recordings) expect(linesOf(tellAll(form(recording))), recording.name).toEqual(linesOf(toldPlainly(recording)));
   });
 
   it.each([
@@ -124,7 +132,7 @@ describe.skipIf(!hasRecordings)('the logs of a real incident (skipped without ..
   it('tell the same in one file by time, where lines have a time', () => {
     for (const recording of recordings.filter(({ logs }) => logs.every(({ text }) => text.startsWith('{')))) {
       const mixed = tellAll([{ name: 'all.log', bytes: utf8(byTime(recording)) }]);
-      const plain = tellAll(plainLogs(recording));
+      const plain = toldPlainly(recording);
       expect(leadersOf(mixed), recording.name).toEqual(leadersOf(plain));
       expect(doneTo(mixed).toSorted(), recording.name).toEqual(doneTo(plain).toSorted());
     }
@@ -144,7 +152,7 @@ describe.skipIf(!hasRecordings)('the logs of a real incident (skipped without ..
       const named = leadersOf(tellAll(late)).map((leader) =>
         recording.members.reduce((text, { id, name }) => text.replace(id, name), leader),
       );
-      expect(named, recording.name).toEqual(leadersOf(tellAll(plainLogs(recording))));
+      expect(named, recording.name).toEqual(leadersOf(toldPlainly(recording)));
     }
   });
 
@@ -157,8 +165,8 @@ describe.skipIf(!hasRecordings)('the logs of a real incident (skipped without ..
           : text.replace(/"ts":"([^"]+)"/g, (_all, time: string) => `"ts":"${new Date(Date.parse(time) + 3_600_000).toISOString()}"`),
       );
       const incident = tellAll(shifted);
-      expect(leadersOf(incident), recording.name).toEqual(leadersOf(tellAll(plainLogs(recording))));
-      expect(doneTo(incident).toSorted(), recording.name).toEqual(doneTo(tellAll(plainLogs(recording))).toSorted());
+      expect(leadersOf(incident), recording.name).toEqual(leadersOf(toldPlainly(recording)));
+      expect(doneTo(incident).toSorted(), recording.name).toEqual(doneTo(toldPlainly(recording)).toSorted());
       const clock = incident.clocks.find(({ member }) => member === wrong);
       expect(Math.abs((clock?.shift ?? 0) + 3_600_000), recording.name).toBeLessThanOrEqual((clock?.doubt ?? 0) + 2);
     }

@@ -1,5 +1,5 @@
 /** After a reload the past comes back by itself, and nobody who goes somewhere waits for it. */
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { Session } from '#host/conductor/session.ts';
 import { PAST_APART_MAX } from '#host/past/past.ts';
 import { FakeStorage, TestTab } from '#host/testing/test-tab.ts';
@@ -20,10 +20,11 @@ async function open(storage: FakeStorage): Promise<Tab> {
   return { session, tab, told };
 }
 
-/** A tab that is opened again after 40 virtual seconds of a cluster under load, paused. */
-async function reopened(): Promise<Tab> {
-  const storage = new FakeStorage();
-  const { session, tab } = await open(storage);
+/** What a tab left after 40 virtual seconds of a cluster under load, paused. */
+const left = new FakeStorage();
+
+beforeAll(async () => {
+  const { session, tab } = await open(left);
   await session.withRun(async (run) => {
     run.catchUp();
     await run.terminals.execute('main', 'play traffic start --rate 20');
@@ -36,8 +37,9 @@ async function reopened(): Promise<Tab> {
     return Promise.resolve();
   });
   tab.close();
-  return open(storage);
-}
+});
+
+const reopened = (): Promise<Tab> => open(left.copy());
 
 function gapsOf({ run, travel }: Session): readonly number[] {
   const times = [0, ...travel.past.times, run?.played ?? 0];
