@@ -277,13 +277,12 @@ play run 10s`,
 
 describe('a wrong decision', () => {
   it.each(CASES)('$kind: $does, against $reason, breaks $breaks', ({ kind, does, reason, member, breaks, script }) => {
-    const person = new Person(({ own, choices, message, standing, ...question }, name) => {
+    const person = new Person(({ own, choices, message, standing, ...question }) => {
       // Before the cluster serves, nobody was promised anything.
-      const isMeant =
-        name === member && question.kind === kind && own.reason === reason && (does !== 'acknowledge' || standing.status.commit >= 8);
+      const isMeant = question.kind === kind && own.reason === reason && (does !== 'acknowledge' || standing.status.commit >= 8);
       const chosen = choices.findLast((choice) => choice.does === does);
       return isMeant && chosen && guaranteeAtRisk(kind, chosen, own, message, standing) === breaks ? chosen : undefined;
-    });
+    }, member);
     const scenario = { text: `${script}\n`, broken: [], disruption: false, atEnd: 'nothing' } as const;
     const sound = playChecked(scenario, createEtcdHost());
     expect(sound.violations).toEqual([]);
@@ -327,17 +326,16 @@ const HARMLESS: readonly (Pick<Case, 'kind' | 'does' | 'member' | 'script'> & { 
 describe('a decision that is said to cost time at most', () => {
   it.each(HARMLESS)('$kind: $does breaks nothing, and the cluster goes on', ({ kind, does, reason, member, script }) => {
     // Whoever decides so for ever keeps the cluster from ever going on.
-    const person = new Person(({ own, choices, message, standing, ...question }, name) => {
+    const person = new Person(({ own, choices, message, standing, ...question }) => {
       // A member that starts tells the others of itself, and tries again only after seconds.
       const isStarting = kind === 'proposal' && standing.status.commit < 8;
-      if (name !== member || question.kind !== kind || isStarting || person.wrong.length >= 3 || own.reason !== (reason ?? own.reason))
-        return undefined;
+      if (question.kind !== kind || isStarting || person.wrong.length >= 3 || own.reason !== (reason ?? own.reason)) return undefined;
       return choices.find((each) => {
         return (
           each.does === does && !isSameDecision(each, own.decision) && guaranteeAtRisk(kind, each, own, message, standing) === undefined
         );
       });
-    });
+    }, member);
     const text = `${script}\nplay until "leader" --within 60s\nplay run 3s\n&last at leader: etcdctl put last 1\nplay until "outcome last = ok" --within 20s\n`;
     const { violations, failure } = playChecked(
       { text, broken: [], disruption: false, atEnd: 'nothing', person: person.look },
@@ -349,7 +347,7 @@ describe('a decision that is said to cost time at most', () => {
 });
 
 it('whoever says that it has a snapshot and keeps its log is stopped by etcd itself, and nothing is lost', () => {
-  const person = new Person(({ kind }, name) => (name === 'etcd-3' && kind === 'snapshot' ? { does: 'acknowledge' } : undefined));
+  const person = new Person(({ kind }) => (kind === 'snapshot' ? { does: 'acknowledge' } : undefined), 'etcd-3');
   const scenario = { text: `${FAR_BEHIND}\nplay run 3s\n`, broken: [], disruption: false, atEnd: 'nothing' } as const;
   const { violations } = playChecked({ ...scenario, person: person.look }, createEtcdHost());
   expect(new Set(violations.map(({ property }) => property))).toEqual(new Set(['durable-before-sent', 'crash']));
