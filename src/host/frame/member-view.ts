@@ -45,7 +45,16 @@ function logView(status: MemberStatus, detail: MemberDetail): LogView {
   return {
     compactedTo: Math.max(0, status.firstIndex - 1),
     bootstrapTo: detail.bootstrapTo,
-    cells: detail.cells.map((cell) => ({ ...cell, committed: cell.index <= status.commit, applied: cell.index <= status.applied })),
+    // Field by field: a spread that gains fields is slow, and this is done for each cell of each frame.
+    cells: detail.cells.map(({ index, term, kind, label, stable }) => ({
+      index,
+      term,
+      kind,
+      label,
+      stable,
+      committed: index <= status.commit,
+      applied: index <= status.applied,
+    })),
   };
 }
 
