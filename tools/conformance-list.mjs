@@ -16,6 +16,8 @@ import { ROOT } from './setup.mjs';
 const DATA = join(ROOT, '..', 'shared', 'conformance');
 const BUNDLE = join(ROOT, 'node_modules', '.cache', 'conformance');
 const LIST = join(ROOT, 'tools', 'known-failures.txt');
+/** Compiling is much of the time of a process that lives for seconds. */
+const LESS_INLINING = '--max-inlined-bytecode-size-cumulative=150';
 
 /** Each suite by its name in the list: the runner's kind of data, and the folder that holds it. */
 const SUITES = [
@@ -48,9 +50,13 @@ function writeList(failing) {
   writeFileSync(LIST, `${[...comments, ...lines].join('\n')}\n`);
 }
 
-/** Runs one suite; the runner prints `FAIL PATH` for each failing file and ends with `N passed, M failed`. */
-function runSuite({ name, kind, path }) {
-  const { stdout, stderr, status } = spawnSync(process.execPath, [join(BUNDLE, 'conformance.mjs'), kind, path], {
+/**
+ * Runs the suites of one kind, in one process since each optimizes the engine anew. The runner prints `FAIL PATH` for
+ * each failing file and ends with `N passed, M failed`.
+ */
+function runSuites(kind, suites) {
+  const args = [LESS_INLINING, join(BUNDLE, 'conformance.mjs'), kind, ...suites.map(({ path }) => path)];
+  const { stdout, stderr, status } = spawnSync(process.execPath, args, {
     cwd: ROOT,
     encoding: 'utf8',
     maxBuffer: 1 << 28,
@@ -60,6 +66,7 @@ function runSuite({ name, kind, path }) {
   if (counts === null) return { broken: `its last line is not a count (exit ${status}): ${last || stderr.trim().split('\n').at(-1)}` };
   const failing = new Map();
   for (const [, path, about = ''] of stdout.matchAll(/^FAIL (\S+)[^\n]*\n?([^\n]*)/gm)) {
+    const name = suites.find((suite) => path.startsWith(suite.path))?.name;
     failing.set(`${name} ${basename(path)}`, /^(FAIL |\d+ passed)/.test(about) ? '' : about.trim().slice(0, 120));
   }
   if (failing.size !== Number(counts[2])) return { broken: `it counts ${counts[2]} failures and names ${failing.size}` };
@@ -70,21 +77,23 @@ execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', BUNDLE, 'co
 const known = knownFailures();
 const failing = new Map();
 let problems = 0;
-for (const suite of SUITES) {
-  if (!existsSync(suite.path)) {
-    console.log(`${suite.name}: no recorded data here; nothing to check`);
-    for (const [name, reason] of known) if (name.startsWith(`${suite.name} `)) failing.set(name, reason);
-    continue;
-  }
-  const result = runSuite(suite);
+const recorded = SUITES.filter(({ path }) => existsSync(path));
+for (const suite of SUITES.filter((each) => !recorded.includes(each))) {
+  console.log(`${suite.name}: no recorded data here; nothing to check`);
+  for (const [name, reason] of known) if (name.startsWith(`${suite.name} `)) failing.set(name, reason);
+}
+for (const kind of new Set(recorded.map((suite) => suite.kind))) {
+  const suites = recorded.filter((suite) => suite.kind === kind);
+  const title = suites.map(({ name }) => name).join(', ');
+  const result = runSuites(kind, suites);
   if (result.broken !== undefined) {
     problems += 1;
-    console.error(`${suite.name}: ${result.broken}`);
+    console.error(`${title}: ${result.broken}`);
     continue;
   }
   for (const [name, about] of result.failing) failing.set(name, known.get(name) ?? about);
   const listed = [...result.failing.keys()].filter((name) => known.has(name)).length;
-  console.log(`${suite.name}: ${result.passed} passed, ${result.failing.size} failed, of which ${listed} on the list`);
+  console.log(`${title}: ${result.passed} passed, ${result.failing.size} failed, of which ${listed} on the list`);
 }
 
 if (process.argv.includes('--update') && problems === 0) {
