@@ -6,13 +6,11 @@
 import { createPrng as createOwnPrng, type Prng } from '#kernel/prng.ts';
 import { ENGINE_VERSION as OWN_VERSION } from '#sim/run/engine-version.ts';
 
-/** @public */
 export { restorePrng } from '#kernel/prng.ts';
 
 export let ENGINE_VERSION = OWN_VERSION;
 let seedShift = 0;
 
-/** @public */
 export const createPrng = (seed: number, stream: string): Prng => createOwnPrng(seed + seedShift, stream);
 
 /** Sets the engine of the pages that are opened next. `isOther`: it draws other latencies. */
