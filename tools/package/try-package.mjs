@@ -71,11 +71,18 @@ async function tryTarball() {
   await tryInstalled('from-tarball', join(work, filename));
 }
 
+async function tryGit() {
+  // npm fetches the repository twice, with all the history that it has.
+  const repository = join(work, 'last-commit.git');
+  await promisify(execFile)('git', ['clone', '--quiet', '--bare', '--depth=1', pathToFileURL(ROOT).href, repository]);
+  await tryInstalled('from-git', `git+${pathToFileURL(repository).href}`);
+}
+
 const work = mkdtempSync(join(tmpdir(), 'etcd-playground-'));
 try {
   writeFileSync(join(work, 'client.mjs'), CLIENT);
   // Side by side: one builds while the other installs. Both must have ended before the folder is removed.
-  const tries = [tryTarball(), tryInstalled('from-git', `git+${pathToFileURL(ROOT).href}`)];
+  const tries = [tryTarball(), tryGit()];
   await Promise.allSettled(tries);
   await Promise.all(tries);
 } finally {
