@@ -50,7 +50,8 @@ export const STAGES = [
   { name: 'build', steps: [['build'], ['size']] },
   { name: 'lint', steps: [['lint']], nice: LOWEST },
   { name: 'format', steps: [['format:check']], nice: LOWEST },
-  { name: 'types and layers', steps: [['typecheck']], nice: LOWEST },
+  // Each further checker works out the shared types again, and tsc is a Go program that collects garbage early.
+  { name: 'types and layers', steps: [['typecheck', '--checkers', '1']], env: { GOGC: '400' }, nice: LOWEST },
   { name: 'dead code', steps: [['dead-code']], nice: LOWEST },
   { name: 'lock file', steps: [['lock', '--check']], nice: LOWEST },
   {
