@@ -36,8 +36,8 @@ export class InvariantChecker {
 
   /** At most one leader can be elected in a given term (§5.2). */
   #checkElectionSafety(peer: Peer): void {
-    const { role, term } = peer.node.basicStatus();
-    if (role !== 'leader') return;
+    const { role, term } = peer.node.state().core;
+    if (role.type !== 'leader') return;
     const other = this.#leaderByTerm.get(term);
     assert(other === undefined || other === peer.id, () => `two leaders in term ${term}: ${other} and ${peer.id}`);
     this.#leaderByTerm.set(term, peer.id);
@@ -59,7 +59,7 @@ export class InvariantChecker {
 
   /** A node's term never goes down (§5.1); a restarted one continues from what it saved. */
   #checkTerm({ node, id, storage }: Peer): void {
-    const { term } = node.basicStatus();
+    const { term } = node.state().core;
     const before = this.#seenTerm.get(node) ?? storage.state().hardState.term;
     assert(term >= before, () => `term of node ${id} goes down from ${before} to ${term}`);
     this.#seenTerm.set(node, term);

@@ -168,10 +168,12 @@ describe('clients outside', () => {
   it('may say more than a run records: it goes on, and says that it is not whole', () => {
     const { world, host } = begin(new OutsideClients());
     const heal = { type: 'heal' } as const;
+    let accepted = 0;
     for (let i = 0; i < COMMANDS_MAX; i++) {
-      expect(world.submit(heal).type).toBe('ok');
+      if (world.submit(heal).type === 'ok') accepted++;
       if (i % 1000 === 999) playInstant(world, host);
     }
+    expect(accepted).toBe(COMMANDS_MAX);
     expect(world.isRecorded).toBe(true);
     expect(world.submit(heal).type).toBe('ok');
     expect([world.isRecorded, world.commandCount]).toEqual([false, 1]);
