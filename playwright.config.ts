@@ -27,8 +27,8 @@ export default defineConfig({
   fullyParallel: true,
   forbidOnly: process.env['CI'] !== undefined,
   retries: 0,
-  // A page that waits for a processor plays on meanwhile: more of them at once make more work.
-  workers: '100%',
+  // Tests wait for their clusters much of the time. Yet more at once make more work: a waiting page plays on.
+  workers: '150%',
   // Against what hangs: each thing that a test waits for has its own limit, and a busy machine takes many times as long
   // for their sum.
   timeout: 180_000,
