@@ -18,10 +18,10 @@ import type { Catalogue } from '#words/english.ts';
 import { chineseSpace } from '#words/fact-sentence.ts';
 import { durationText, instantText } from '#words/measure.ts';
 
-/** 运行回来了，此前由引擎的另一版本播放。 */
+/** 运行回来了，此前由引擎的另一版本执行。 */
 const OLDER = {
   'goes-on': '此运行由本页的较早版本开始，现在由当前版本继续。',
-  'played-again': '此运行由本页的较早版本开始，当前版本重新播放了其中的命令。',
+  'played-again': '此运行由本页的较早版本开始，当前版本重新执行了其中的命令。',
 };
 
 const RESULTS = {
@@ -194,7 +194,7 @@ export const chinese: Catalogue = {
     stepBack: '后退一步',
     scrub: '前往本次运行的某一时刻',
     forgotten: '历史从这里开始',
-    forgottenExplained: '内存中只保留最近的一段。保存的运行或链接仍包含全部内容。',
+    forgottenExplained: '运行很长时，内存中只保留最近的一段。保存的运行或链接仍包含全部内容。',
     scrubHint: '拖动可回到过去',
     past: (now, head) => `过去：${instantText(now)} s / ${instantText(head)} s。`,
     pastHint: '点“运行”可重演；做任何改动都会新建分支。',
@@ -241,7 +241,7 @@ export const chinese: Catalogue = {
     uncommitted: '未提交',
     applied: '已应用',
     unstable: '尚未落盘',
-    conflict: '领导者在此处有另一条目',
+    conflict: '领导者在此处的条目不同',
     match: 'match',
     next: 'next',
     block: (what, from, to) => `${what}，${from} 到 ${to}`,
@@ -380,8 +380,8 @@ export const chinese: Catalogue = {
           return `内存中只保留最近的一段，现在最早只能回到 ${instantText(notice.since)} s。保存的运行文件或链接仍包含从头开始的全部内容。`;
         case 'older-past':
           return notice.isLost
-            ? `此运行在 ${instantText(notice.since)} s 之前由本页的较早版本播放，而当前版本的结果会不同：现在最早只能回到这一时刻。`
-            : `此运行在 ${instantText(notice.since)} s 之前由本页的较早版本播放。正在检查当前版本能否显示更早的时刻，请稍后再试。`;
+            ? `此运行在 ${instantText(notice.since)} s 之前由本页的较早版本执行，而当前版本的结果会不同：现在最早只能回到这一时刻。`
+            : `此运行在 ${instantText(notice.since)} s 之前由本页的较早版本执行。正在检查当前版本能否显示更早的时刻，请稍后再试。`;
         case 'branched':
           return notice.pending === 0
             ? `你改变了过去，因此新建了分支。原来的运行保留为分支 ${notice.left}。`
@@ -391,9 +391,9 @@ export const chinese: Catalogue = {
         case 'replaced':
           return notice.back ? '先前的集群已恢复到你离开时的样子；时间静止。' : '这个集群取代了你原来的集群。用“撤销”也可以恢复它。';
         case 'clients-wait':
-          return '本机上的程序正在等待这个集群的响应：回到现在并让时间继续，它们就会得到响应。';
+          return '本机上的程序正在等待这个集群的响应。请回到现在，让时间继续。';
         case 'engine-failed':
-          return `${notice.member ?? '引擎'} 因检查失败而停止：${notice.detail}`;
+          return `${notice.member === undefined ? '引擎' : `${notice.member} `}因检查失败而停止：${notice.detail}`;
       }
     },
     startOver: '重新开始',

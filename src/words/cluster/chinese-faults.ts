@@ -63,6 +63,8 @@ function linkPhrase({ name, value, text }: FaultSetting): string {
   }
 }
 
+const client = (name: string): string => (name === 'you' ? '你' : name);
+
 const phrases = (setting: string, say: (each: FaultSetting) => string): string => faultSettings(setting).map(say).join('；');
 
 const RECOVERY =
@@ -81,11 +83,11 @@ export function chineseFault(fact: FaultFact, actor: string): FactSentence {
     case 'crash-point':
       return {
         actor,
-        text: `${point(fact.point)}被杀死：${fact.powerLoss ? '同时断电，没有落盘的内容都丢失了' : '此前已发送和写入的都保留，此后什么也没有发生'}`,
+        text: `${point(fact.point)}被杀死：${fact.powerLoss ? '同时断电，没有落盘的内容都丢失了' : '此前已发送和写入的内容仍然有效'}`,
         rule: RULE.persistence,
       };
     case 'crashed':
-      return { actor, text: `崩溃：${fact.reason}${isCorrupt(fact.reason) ? `。磁盘上的数据变了，${RECOVERY}` : ''}` };
+      return { actor, text: `崩溃：${fact.reason}${isCorrupt(fact.reason) ? `。磁盘上的数据已损坏，${RECOVERY}` : ''}` };
     case 'disk-changed':
       return { actor: `${actor} 的磁盘`, text: phrases(fact.setting, diskPhrase) };
     case 'clock-changed':
@@ -93,9 +95,13 @@ export function chineseFault(fact: FaultFact, actor: string): FactSentence {
     case 'timer-set':
       return { actor, text: `重新开始选举计时：${fact.ticks} 个 tick 后到期`, rule: RULE.election };
     case 'client-changed':
-      return { actor: fact.client, text: fact.blind ? '没有得到响应的请求都会重发' : '不再重发可能已经执行的请求', rule: RULE.clients };
+      return {
+        actor: client(fact.client),
+        text: fact.blind ? '没有得到响应的请求都会重发' : '不再重发可能已经执行的请求',
+        rule: RULE.clients,
+      };
     case 'retried':
-      return { actor: fact.client, text: `向 ${fact.endpoint} 重发请求：它不知道上一次是否已经执行`, rule: RULE.clients };
+      return { actor: client(fact.client), text: `向 ${fact.endpoint} 重发请求：它不知道上一次是否已经执行`, rule: RULE.clients };
     case 'link-changed':
       return { actor: `从 ${fact.from} 到 ${fact.to} 的链路`, text: phrases(fact.setting, linkPhrase) };
   }

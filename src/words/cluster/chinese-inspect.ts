@@ -84,7 +84,7 @@ export const chineseInspect: InspectWords = {
   member: {
     state: '状态与队列',
     hard: '磁盘上',
-    hardText: (term, vote, commit) => `任期 ${term}，投票 ${vote ?? '无'}，提交 ${commit}`,
+    hardText: (term, vote, commit) => `任期 ${term}，${vote === undefined ? '未投票' : `投给 ${vote}`}，提交 ${commit}`,
     stable: '已落盘到条目',
     timer: '选举计时器',
     timerText: (elapsed, timeout, tick) => `${timeout} 个 tick 中的 ${elapsed} 个，每个 ${durationText(tick)}`,
@@ -119,7 +119,7 @@ export const chineseInspect: InspectWords = {
     noLines: '没有匹配的行。',
     metrics: '指标',
     allMetrics: '/metrics 的全部',
-    notRunning: '它没有运行：只有磁盘还在。重启它才能看到里面。',
+    notRunning: '它没有运行。磁盘还在：重启后即可查看。',
   },
   safety: {
     title: '保证',

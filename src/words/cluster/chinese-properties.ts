@@ -16,7 +16,7 @@ export const CHINESE_PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>>
   'leader-completeness': { name: '领导者完整性', meaning: '已提交的条目一定在以后每个领导者的日志里。', source: `${RAFT}，§5.4` },
   'state-machine-safety': { name: '状态机安全', meaning: '没有两个成员在同一索引处应用不同的条目。', source: `${RAFT}，§5.4.3` },
   'monotone-term': { name: '任期只增不减', meaning: '成员从不回到更低的任期，重启之后也不会。', source: 'Raft 图 2，§5.1' },
-  'monotone-vote': { name: '一个任期一票', meaning: '在某个任期投过票的成员，不会再投给别的成员。', source: 'Raft §5.2' },
+  'monotone-vote': { name: '一个任期一票', meaning: '一个成员在每个任期最多投给一个候选者。', source: 'Raft §5.2' },
   'monotone-commit': { name: '提交只增不减', meaning: '成员运行期间，已知提交的内容不会收回。', source: 'Raft 图 2' },
   'durable-before-sent': { name: '先落盘，后发送', meaning: '选票和确认要等所承诺的内容落盘之后才会发出。', source: 'Raft 图 2' },
   linearizability: {
@@ -44,7 +44,7 @@ export const CHINESE_PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>>
     source: 'etcd watch API 保证',
   },
   'watch-reliable': { name: '监听：没有遗漏', meaning: '先后到来的两个事件之间，没有缺少的事件。', source: 'etcd watch API 保证' },
-  'watch-prev-kv': { name: '监听：之前的值', meaning: '变化之前的值就是当时的值。', source: 'etcd watch API 保证' },
+  'watch-prev-kv': { name: '监听：之前的值', meaning: '事件中的前值就是修改之前实际的值。', source: 'etcd watch API 保证' },
   'watch-is-create': { name: '监听：新建还是修改', meaning: '事件正确说明键是新建还是修改。', source: 'etcd watch API 保证' },
   'hash-kv': { name: '应用相同，存储相同', meaning: '应用了同样内容的成员，键的哈希相同。', source: 'etcd HashKV' },
 };

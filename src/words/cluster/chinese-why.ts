@@ -24,7 +24,7 @@ const KINDS: Readonly<Record<Kind, string>> = {
   snapshot: '快照',
   'timeout-now': '立即竞选的命令',
   forward: '转发的提案',
-  'read-index': 'read-index 询问',
+  'read-index': 'read-index 请求',
   'read-index-answer': 'read-index 响应',
   call: '请求',
   reply: '响应',
@@ -96,7 +96,7 @@ function question(asked: WhyQuestion): string {
     case 'request':
       return {
         waiting: `“${asked.label}”为什么一直没有响应？`,
-        done: `“${asked.label}”为什么可以响应？`,
+        done: `“${asked.label}”为什么成功？`,
         failed: `“${asked.label}”为什么失败？`,
         'given-up': `“${asked.label}”为什么没有及时得到响应？`,
         streams: `“${asked.label}”为什么还开着？`,
@@ -127,7 +127,7 @@ function question(asked: WhyQuestion): string {
     case 'term':
       return `任期 ${asked.term} 为什么开始？`;
     case 'forgotten':
-      return '历史中已没有这件事';
+      return '这件事已不在内存中';
   }
 }
 
@@ -221,7 +221,7 @@ function reason(fact: WhyFact): WhySentence {
       const what = `从 ${fact.from} 到 ${fact.to} 的${KINDS[fact.kind]}`;
       if (fact.state === 'travels') return { text: `${what}还在途中。` };
       const took = fact.micros === undefined ? '' : `经过 ${durationText(fact.micros)} `;
-      return { text: fact.state === 'arrived' ? `${what}${took}到达。` : `${what}${took}后丢失。` };
+      return { text: fact.state === 'arrived' ? `${what}${took}到达。` : `${what}${took}${took === '' ? '' : '后'}丢失。` };
     }
     case 'timed-out':
       return {
@@ -265,7 +265,7 @@ function reason(fact: WhyFact): WhySentence {
       return {
         text:
           fact.voter === fact.leader
-            ? `${fact.voter} 是领导者，不到一个选举超时之前还收到过多数成员的消息。`
+            ? `${fact.voter} 是领导者，不到一个选举超时之前还收到过多数派的消息。`
             : `${fact.micros === undefined ? '不久' : `${durationText(fact.micros)} `}之前 ${fact.voter} 还收到过${fact.leader === undefined ? '领导者' : ` ${fact.leader} `}的消息，不到一个选举超时：它不打扰活着的领导者。`,
         rule: RULE.checkQuorum,
       };
@@ -291,7 +291,7 @@ function reason(fact: WhyFact): WhySentence {
       return { text: `${fact.member} 收到了任期 ${fact.term} 的领导者 ${fact.leader} 的消息。`, rule: RULE.election };
     case 'holders':
       return {
-        text: `领导者所知，${fact.holders.length === 0 ? `还没有成员把条目 ${fact.index} 落盘` : `${chineseList(fact.holders)} 已把条目 ${fact.index} 落盘`}：${fact.of} 个中的 ${fact.holders.length} 个，多数派至少 ${fact.needed} 个。`,
+        text: `据领导者所知，${fact.holders.length === 0 ? `还没有成员把条目 ${fact.index} 落盘` : `${chineseList(fact.holders)} 已把条目 ${fact.index} 落盘`}：${fact.of} 个中的 ${fact.holders.length} 个，多数派至少 ${fact.needed} 个。`,
         rule: RULE.replication,
       };
     case 'missing-ack':
@@ -356,7 +356,7 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'minority-side':
       return {
-        text: `网络被切断，${fact.member} 在较小的一侧：${fact.of} 个投票成员中${fact.side.length === 0 ? '没有一个在那里运行' : `只有 ${chineseList(fact.side)} 在那里运行`}，多数派至少 ${fact.needed} 个。`,
+        text: `网络被切断，${fact.member} 在少数派一侧：${fact.of} 个投票成员中${fact.side.length === 0 ? '没有一个在那里运行' : `只有 ${chineseList(fact.side)} 在那里运行`}，多数派至少 ${fact.needed} 个。`,
         rule: RULE.election,
       };
     case 'split-vote':
@@ -381,7 +381,7 @@ function reason(fact: WhyFact): WhySentence {
     case 'held-by-network':
       return { text: `${client(fact.client)}与 ${fact.member} 之间的链路被切断：发出的内容在那里等待。` };
     case 'waits-for-leader':
-      return { text: `${fact.member} 不知道领导者，无处提议这个请求，只能让它等待。`, rule: RULE.clients };
+      return { text: `${fact.member} 不知道领导者，无处转发这个请求，只能让它等待。`, rule: RULE.clients };
     case 'not-serving': {
       const why =
         fact.waitsFor === 'leader' ? '它要先经日志公布自己的名字和地址，却还不知道可以交给哪个领导者' : '公布它名字和地址的条目还没有应用';
@@ -417,7 +417,7 @@ function reason(fact: WhyFact): WhySentence {
     case 'server-refused':
       return { text: `etcd 拒绝：“${fact.text}”` };
     case 'crash':
-      return { text: `${fact.member} 停在：${fact.reason}` };
+      return { text: `${fact.member} 停止，原因：${fact.reason}` };
     case 'restart-helps':
       return { text: `它的磁盘还在：再次启动后，${fact.member} 会读回内容并赶上。`, rule: RULE.persistence };
     case 'key-state':
@@ -426,7 +426,7 @@ function reason(fact: WhyFact): WhySentence {
         : { text: `在 ${fact.member} 上它是“${fact.value}”，写于修订版本 ${fact.revision}，版本 ${fact.version}。` };
     case 'lease-state':
       return {
-        text: `它的期限是 ${fact.ttlSeconds} 秒${fact.leftMicros === undefined ? '，只有领导者在倒计时' : `，还剩 ${durationText(fact.leftMicros)}`}。${fact.keys.length === 0 ? '没有键使用它。' : `结束时会删除 ${chineseList(fact.keys)}。`}`,
+        text: `它的期限是 ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '，只有领导者在倒计时' : `，还剩 ${durationText(fact.leftMicros)}`}。${fact.keys.length === 0 ? '没有键使用它。' : `结束时会删除 ${chineseList(fact.keys)}。`}`,
       };
     case 'lease-gone':
       return { text: '这个租约已不存在：已撤销，或已到期。' };

@@ -18,10 +18,10 @@ export const chineseHistory: typeof englishHistory = {
   },
   explained: {
     linearizable: '| 每个操作可能生效的时刻 · 右端开口：不知道是否执行过',
-    'not linearizable': '| 次序最多能排到这里 · 红色：其中没有一个能排在后面',
+    'not linearizable': '| 找到的最长次序 · 红色：其中没有一个能排在后面',
     undecided: '右端开口：不知道是否执行过',
   },
-  begins: (initial) => `开始时的值：${initial.map((value) => (value === 'nothing' ? '无' : value)).join(' 或 ')}。`,
+  begins: (initial) => `开始时的值：${initial.map((value) => (value === 'nothing' ? '无' : value)).join(' / ')}。`,
   shown: (shown, count) => `${count} 个操作中的前 ${shown} 个。`,
   failed: (line, message) => `${line === 0 ? '' : `第 ${line} 行：`}${message}`,
   model: '对照的模型',

@@ -22,7 +22,7 @@ function cause(why: ElectionCause): string {
     case 'forced':
       return `${why.by} 以 \`--force-new-cluster\` 启动 → 它移除了其他所有成员 → 它选举自己为领导者。`;
     case 'killed':
-      return `${why.leader} 的进程突然结束 → 心跳停止 → 经过一个选举超时 → 重新选举。`;
+      return `${why.leader} 的进程突然结束，没有留下关闭日志 → 心跳停止 → 经过一个选举超时 → 重新选举。`;
     case 'stopped':
       return why.isHandedOver
         ? `${why.leader} 收到停止信号 → 结束前移交了领导权，因此无需等待超时。`
@@ -38,7 +38,7 @@ function cause(why: ElectionCause): string {
     case 'slow-disk':
       return `${why.leader} 的磁盘过慢 → 主循环等待磁盘，心跳延迟 → 其他成员选出新的领导者。`;
     case 'no-majority':
-      return `${why.leader} 得不到多数派的回答 → 它退位 → 在足够多的成员恢复之前没有领导者。`;
+      return `${why.leader} 得不到多数派的响应 → 它退位 → 在足够多的成员恢复之前没有领导者。`;
     case 'handed-over':
       return `${why.leader} 移交了领导权，如同执行 \`etcdctl move-leader\`。`;
     case 'disturbed':
@@ -50,7 +50,7 @@ function cause(why: ElectionCause): string {
 
 const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
   first: undefined,
-  anew: '快照之后的写入已丢失，修订版本可能倒退。请重启正在监视或缓存键的客户端。',
+  anew: '快照之后的写入已丢失，修订版本可能倒退。请重启正在监听或缓存键的客户端。',
   forced: '尚未到达该成员的写入已丢失。下次启动前请去掉这个参数，再逐个添加其他成员，它们的数据目录必须为空。',
   killed:
     '查明进程结束的原因：系统日志或容器的上次状态会说明是内存不足、探测失败还是崩溃。成员数为奇数且各在一台机器上时，失去一个成员只会使写入中断一两秒。',
@@ -74,7 +74,7 @@ function event({ what, member, term, alarm, state, isLearner, isCrash, isForced 
     case 'start':
       return isForced === true ? `${member} 的进程以 --force-new-cluster 启动，成为唯一的成员。` : `${member} 的进程启动。`;
     case 'kill':
-      return `${member} 的进程突然结束。`;
+      return `${member} 的进程突然结束，没有留下关闭日志。`;
     case 'stop':
       return isCrash === true ? `${member} 因错误而退出。` : `${member} 正常停止。`;
     case 'cut':

@@ -1,5 +1,6 @@
 /** The course and its lessons, in Chinese. */
 
+import { chineseSentence } from '#words/fact-sentence.ts';
 import type { englishLesson } from '#words/learning/english-lesson.ts';
 
 export const chineseLesson: typeof englishLesson = {
@@ -29,7 +30,7 @@ export const chineseLesson: typeof englishLesson = {
   sheet: '给老师',
   print: '打印',
   sheetWorking: (done, all) => `集群正在找出答案：${all} 课中已完成 ${done} 课。`,
-  sheetAbout: '打开这一课，按 w 进入教室模式。问题会一直等到你展示结果：先数举手人数。时间包括阅读和讨论。',
+  sheetAbout: '打开这一课，按 w 进入演示模式。问题会一直等到你展示结果：先数举手人数。时间包括阅读和讨论。',
   minutes: (minutes) => `约 ${minutes} 分钟`,
   beliefOf: '它要纠正的想法：',
   kinds: { see: '看', predict: '问', do: '做', understand: '总结' },
@@ -37,8 +38,8 @@ export const chineseLesson: typeof englishLesson = {
   way: '一种做法：',
   right: '实际发生的就是这个。',
   wrong: '这没有发生。',
-  chosen: (what) => `你选的是 ${what}。`,
-  was: (what) => `实际是 ${what}。`,
+  chosen: (what) => `${chineseSentence('你选的是', what)}。`,
+  was: (what) => `${chineseSentence('实际是', what)}。`,
   entry: (index) => `条目 ${index}`,
   hint: '提示',
   showWay: '演示一遍',
@@ -51,7 +52,7 @@ export const chineseLesson: typeof englishLesson = {
   allScenarios: '全部场景',
   defects: {
     title: 'etcd 的缺陷与意外行为',
-    about: '每一个都曾报告给 etcd，这里由引擎重演：会看到什么、原因、何时修复、如何应对。链接会直接打开那一刻。',
+    about: '每一个都曾报告给 etcd，这里由引擎重演：会看到什么、原因、哪个版本修复、如何应对。链接会直接打开那一刻。',
     all: '全部缺陷与意外行为',
     issue: (number) => `etcd issue ${number}`,
   },

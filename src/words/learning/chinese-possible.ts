@@ -24,7 +24,7 @@ function breach(drawing: Drawing, found: Breach): string {
     case 'one-past':
       return `${name} 的条目 ${entry} 和 ${nameOf(other)} 的条目 ${other?.entry} 都属于任期 ${term}，由同一个领导者写入同一份日志；但在该任期之前，${name} 的内容是 ${before(found)}，${nameOf(other)} 的是 ${before(other)}。`;
     case 'one-leader':
-      return `${name} 和 ${nameOf(other)} 都是任期 ${term} 的领导者：每个成员在一个任期里只投一票，所以只有一个能得到多数。`;
+      return `${name} 和 ${nameOf(other)} 都是任期 ${term} 的领导者：每个成员在一个任期里只投一票，所以只有一个能得到多数派的选票。`;
     case 'own-term': {
       const leads = drawing[found.member]?.leads;
       if (entry === 0) return `${name} 领导任期 ${leads}，所以它自己的任期是 ${leads}，不是 ${term}。`;
@@ -38,7 +38,7 @@ function breach(drawing: Drawing, found: Breach): string {
       return `${name} 的条目 ${entry} 属于任期 ${term}，而该任期的领导者 ${nameOf(other)} 没有它：新条目只由领导者写入。`;
     case 'committed-stays':
       return other === undefined
-        ? `${name} 的条目 ${entry} 不可能已提交：不可能有多数派拥有它和领导者本任期的条目，并且之后的每个领导者也都拥有它。`
+        ? `${name} 的条目 ${entry} 不可能已提交：那样多数派和之后的每个领导者都会拥有它，而这样的运行得不到这些日志。`
         : `${name} 的条目 ${entry} 标为已提交，而 ${nameOf(other)} 另一个不同的条目 ${other.entry} 也标为已提交。`;
     case 'majority-elects':
       return entry === 0
@@ -52,7 +52,7 @@ const entries = (from: number, to: number): string => (from === to ? `条目 ${f
 export const chinesePossible: typeof englishPossible = {
   title: '这种状态可能吗？',
   about:
-    '画出一个集群的日志：每个数字是一个条目的任期。可以指定谁领导、成员处于哪个任期、谁已停止。回答是一次到达该状态的运行，或者禁止它的规则。',
+    '画出一个集群的日志：每个数字是一个条目的任期。可以指定谁领导、成员处于哪个任期、谁已停止。结果是一次到达该状态的运行，或者禁止它的规则。',
   keys: '在条目上按键：数字设定任期，+ 和 − 改变任期，c：提交到此处，Delete 删除，方向键移动。',
   ask: '这可能发生吗？',
   present: '画出当前集群',
@@ -92,16 +92,16 @@ export const chinesePossible: typeof englishPossible = {
   impossible: '不可能。',
   notFound: (steps) => `在 ${steps} 步内，既没有找到到达该状态的运行，也没有证明它不存在。这不等于“不可能”。`,
   notPlayed: '没有规则禁止它，但集群没有按应当到达该状态的运行进行。',
-  play: '播放这次运行',
-  playing: '正在播放…',
+  play: '重现这次运行',
+  playing: '正在重现…',
   part: '其中已经不可能的最小部分：',
   rules: {
     'no-holes': '日志没有空洞。',
     'terms-never-fall': '一份日志里任期从不变小。',
-    'one-past': '同一任期的条目，之前的内容相同。',
+    'one-past': '两份日志若有同一个条目，它之前的内容也相同。',
     'one-leader': '一个任期最多有一个领导者。',
     'own-term': '成员自己的任期不会落后于它的日志，领导者领导的是自己的任期。',
-    'leader-runs': '领导者必须在运行。',
+    'leader-runs': '已停止的成员不是领导者。',
     'leader-has-its-term': '领导者拥有其任期的全部条目。',
     'committed-stays': '已提交的内容不会丢失。',
     'majority-elects': '领导者由多数派选出，且日志不能落后于投票者。',

@@ -14,7 +14,7 @@ export const chineseScenarios: typeof englishScenarios = {
     'leader-killed': { name: '领导者宕机', shows: '三个成员失去了领导者；另外两个中的一个等不及了，请求投票，成为下一任期的领导者。' },
     'decided-early': {
       name: '早已决定',
-      shows: '领导者停止后由谁接替，在几秒之前就已定了。以不同的运气重放，时间线上的曲线显示是在何时。',
+      shows: '旧领导者宕机前几秒，由谁接替就已定了。用不同的随机选择重放，时间线上方的曲线显示是在何时。',
     },
     'two-leaders': {
       name: '两个领导者',

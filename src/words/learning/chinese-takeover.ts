@@ -15,7 +15,7 @@ const QUESTIONS: Readonly<Record<QuestionKind, (asked: AskedView) => string>> = 
   vote: ({ from, term, place }) => `${from} 请你在任期 ${term} 投它一票。它的日志以任期 ${place.term} 的条目 ${place.index} 结尾。`,
   'pre-vote': ({ from, term, place }) => `${from} 问你：在任期 ${term} 会投它吗？它的日志以任期 ${place.term} 的条目 ${place.index} 结尾。`,
   votes: ({ from, votes, majority }) =>
-    `${from} 已答复。${majority} 票为多数；你有 ${votes.length} 票${votes.length === 0 ? '' : `，来自 ${votes.join('、')}`}。`,
+    `${from} 已响应。多数派至少 ${majority} 票；你有 ${votes.length} 票${votes.length === 0 ? '' : `，来自 ${votes.join('、')}`}。`,
   append: (asked) =>
     asked.entries.length === 0
       ? `${asked.from} 是任期 ${asked.term} 的领导者，它问你的日志里有没有任期 ${asked.place.term} 的条目 ${asked.place.index}。`
@@ -31,24 +31,24 @@ const QUESTIONS: Readonly<Record<QuestionKind, (asked: AskedView) => string>> = 
   'timeout-now': ({ from }) => `${from} 把领导权交给你。`,
 };
 
-const IGNORE = { text: '不答复', because: '它会再问的。' };
+const IGNORE = { text: '不响应', because: '它会再问的。' };
 
 const CHOICES: Readonly<
   Record<QuestionKind, Partial<Readonly<Record<DecisionName, { readonly text: string; readonly because: string }>>>>
 > = {
   vote: {
     grant: { text: '投它一票', because: '这个任期我还没投过票，而且它的日志不比我的旧。' },
-    refuse: { text: '拒绝', because: '这个任期的票已经投了，或者我的日志更新。' },
-    ignore: { text: '不答复', because: '已经有领导者，或者那个任期已经结束。' },
+    refuse: { text: '拒绝', because: '这个任期的票已经投了，或者我的日志比它的新。' },
+    ignore: { text: '不响应', because: '已经有领导者，或者那个任期已经结束。' },
   },
   'pre-vote': {
-    grant: { text: '会投它', because: '我也听不到领导者，而且它的日志不比我的旧。' },
-    refuse: { text: '不会', because: '我的日志更新。' },
-    ignore: { text: '不答复', because: '已经有领导者。' },
+    grant: { text: '会投它', because: '我也收不到领导者的消息，而且它的日志不比我的旧。' },
+    refuse: { text: '不会', because: '我的日志比它的新。' },
+    ignore: { text: '不响应', because: '已经有领导者。' },
   },
   votes: {
     lead: { text: '开始', because: '多数派支持我。' },
-    wait: { text: '等待', because: '还缺票，但可能会来。' },
+    wait: { text: '等待', because: '可能还有选票会来。' },
     'step-down': { text: '放弃', because: '多数派反对我。' },
   },
   append: {
@@ -61,7 +61,7 @@ const CHOICES: Readonly<
     append: { text: '服从', because: '它是选出来的。' },
     refuse: { text: '告诉它新的任期', because: '它的任期已经结束，应该让它知道。' },
     acknowledge: { text: '说已保存，其实不存', because: '这没有坏处。' },
-    ignore: { text: '不答复', because: '它的任期已经结束。' },
+    ignore: { text: '不响应', because: '它的任期已经结束。' },
   },
   'other-leader': {
     'step-down': { text: '退位，跟随它', because: '不能有两个领导者。' },
@@ -75,12 +75,12 @@ const CHOICES: Readonly<
     ignore: IGNORE,
   },
   snapshot: {
-    append: { text: '接收', because: '我的日志没到那里。' },
+    append: { text: '安装快照', because: '我的日志没到那里。' },
     acknowledge: { text: '说已接收，保留自己的日志', because: '其余的自己会来。' },
     ignore: IGNORE,
   },
   read: {
-    answer: { text: '马上回答', because: '我是领导者，没有谁知道得更多。' },
+    answer: { text: '马上响应', because: '我是领导者，没有谁知道得更多。' },
     ask: { text: '先问其他成员', because: '现在的领导者可能已经是别人。' },
     ignore: IGNORE,
   },
@@ -91,7 +91,7 @@ const CHOICES: Readonly<
   },
   'timeout-now': {
     campaign: { text: '马上请求投票', because: '领导者要我这样做。' },
-    ignore: { text: '不答复', because: '我的计时器还没走完。' },
+    ignore: { text: '不响应', because: '我的计时器还没走完。' },
   },
 };
 
@@ -112,23 +112,24 @@ function choiceText(asked: AskedView, { does, index = 0 }: Decision): string {
 }
 
 const REASONS: Readonly<Record<OwnReason, (asked: AskedView) => string>> = {
-  free: ({ kind }) => (kind === 'vote' ? '这个任期你还没投过票，而且它的日志不比你的旧。' : '你听不到领导者，而且它的日志不比你的旧。'),
+  free: ({ kind }) =>
+    kind === 'vote' ? '这个任期你还没投过票，而且它的日志不比你的旧。' : '你收不到领导者的消息，而且它的日志不比你的旧。',
   again: () => '这个任期的票已经给了它，再说一次什么也不会改变。',
-  'voted-for-other': ({ self }) => `这个任期的票已经投给了 ${self.vote ?? '别的成员'}。每个任期只有一票。`,
-  'follows-a-leader': ({ self }) => `这个任期已经由 ${self.lead ?? '别的成员'} 领导。`,
-  'log-not-up-to-date': () => '你的日志更新。领导者必须拥有全部已提交的内容。',
+  'voted-for-other': ({ self }) => `这个任期的票已经投给了${self.vote === undefined ? '别的成员' : ` ${self.vote}`}。每个任期只有一票。`,
+  'follows-a-leader': ({ self }) => `这个任期已经由${self.lead === undefined ? '别的成员' : ` ${self.lead} `}领导。`,
+  'log-not-up-to-date': () => '你的日志比它的新。领导者必须拥有全部已提交的内容。',
   'lower-term': ({ term }) => `任期 ${term} 已经结束。`,
-  'in-lease': ({ self }) => `你刚刚还听到 ${self.lead ?? '领导者'} 的消息。有领导者时，不选别的。`,
+  'in-lease': ({ self }) => `你刚刚还收到${self.lead === undefined ? '领导者' : ` ${self.lead} `}的消息。有领导者时，不选别的。`,
   fits: () => '前一个条目在你的日志里。',
-  conflict: () => '前一个条目在你的日志里。你原来写在后面的从未提交，要让位。',
-  'has-it-all': () => '这些你都有了，你也这样答复。',
+  conflict: () => '前一个条目在你的日志里。你原来写在后面的从未提交，会被替换。',
+  'has-it-all': () => '这些你都有了，你也这样响应。',
   'no-match': ({ place }) => `你的条目 ${place.index} 是另一个：再往前日志才一致。`,
   gap: ({ self }) => `你的日志到 ${self.last.index} 结束。没有前一个条目，后面的就没有位置。`,
-  'old-term': ({ term, from }) => `任期 ${term} 已经结束，它的一切都不再算数。你的答复会让 ${from} 知道。`,
+  'old-term': ({ term, from }) => `任期 ${term} 已经结束，它的一切都不再算数。你的响应会让 ${from} 知道。`,
   'higher-term': ({ term }) => `任期 ${term} 已经开始。更早任期的领导者要退位。`,
   elected: ({ from }) => `这个任期，多数派选了 ${from}。`,
-  majority: ({ kind }) => (kind === 'votes' ? '多数派支持你。' : '多数派已把它写入磁盘。'),
-  'no-majority': ({ kind }) => (kind === 'votes' ? '还没有多数。' : '没有多数派拥有更多。'),
+  majority: ({ kind }) => (kind === 'votes' ? '多数派支持你。' : '多数派已把它落盘。'),
+  'no-majority': ({ kind }) => (kind === 'votes' ? '还没有得到多数派的选票。' : '没有多数派拥有更多。'),
   lost: () => '多数派反对你。',
   'older-term': () => '多数派有它，但它属于更早的任期：只能和你自己任期的条目一起提交。',
   'goes-back': () => '再往前总有一处日志一致。从那里起，它接收你的日志。',
@@ -173,7 +174,7 @@ export const chineseTakeover: TakeoverWords = {
   region: '由你决定的成员',
   title: (member) => `你是 ${member}`,
   handBack: '交还',
-  grades: { help: '有理由', free: '没有理由', clock: '限时' },
+  grades: { help: '显示理由', free: '没有提示', clock: '限时' },
   grade: '难度',
   players: '玩家',
   player: (number) => `玩家 ${number}`,
@@ -183,7 +184,7 @@ export const chineseTakeover: TakeoverWords = {
   waits: '时间继续，直到有消息要你决定：有客户端写入，或者有成员想当领导者。',
   paused: '时间已暂停。',
   past: '这是过去。回到现在再决定，或者从这里继续运行。',
-  down: (member) => `${member} 没有运行：没有谁会问它。`,
+  down: (member) => `${member} 没有运行，所以收不到消息。`,
   self: ({ self }) => [
     ['任期', `${self.term}`],
     ['你的票', self.vote ?? '还没投'],
@@ -202,12 +203,12 @@ export const chineseTakeover: TakeoverWords = {
       : (choicesOf(asked)[does]?.because ?? ''),
   upTo: '已提交到条目',
   decide: '决定',
-  left: (seconds) => `${seconds} 秒`,
+  left: (seconds) => `${seconds} s`,
   right: '正确。',
   wrong: ({ asked, own }) => `应该是“${choiceText(asked, own)}”。`,
   late: ({ asked, own }) => `太晚了：应该是“${choiceText(asked, own)}”，成员已自己这样做。`,
   goOn: '下一个决定',
   reason: ({ asked, reason }) => REASONS[reason](asked),
   consequence,
-  broken: '已打破：',
+  broken: '被破坏：',
 };

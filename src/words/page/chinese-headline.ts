@@ -39,7 +39,7 @@ function standing(situation: Situation): Phrase {
       if (!headline.quorumPossible) return joinPhrases([say`选不出领导者：能互通的成员不足多数派。`, ...troubles(situation)], '');
       const { claims } = situation;
       if (claims !== undefined)
-        return joinPhrases([say`${claims.name} 自认是任期 ${claims.term} 的领导者，但没有多数派跟随它。`, ...troubles(situation)], '');
+        return joinPhrases([say`${claims.name} 是任期 ${claims.term} 的领导者，但没有多数派跟随它。`, ...troubles(situation)], '');
       if (headline.electing.length === 0) return joinPhrases([say`没有领导者，都在等待选举超时。`, ...troubles(situation)], '');
       return joinPhrases([say`没有领导者。${chineseList(headline.electing)} 正在请求投票。`, ...troubles(situation)], '');
     }

@@ -5,21 +5,21 @@ import type { HintId, HintWords } from '#words/hint-id.ts';
 
 /** What each hint says, and its button. */
 export const chineseHints: Readonly<Record<HintId, HintWords>> = {
-  'wait-election': { text: () => '每个成员都随机等一段时间。谁先等不及，谁就请求其他成员投票。', action: undefined },
+  'wait-election': { text: () => '每个成员等待领导者的时间是随机的。谁先等不及，谁就请求其他成员投票。', action: undefined },
   put: {
     text: (who) => `${who} 是领导者 leader。写入一个键，跟着它走：先到领导者，再到多数派，最后才返回“OK”。`,
     action: () => '写入一个键',
   },
   log: { text: () => '这次写入现在是每个成员日志中同一位置的一个条目。看一看吧。', action: () => '显示日志' },
-  'kill-leader': { text: (who) => `如果领导者 ${who} 死了呢？已确认的内容一个都不能丢。`, action: (who) => `杀死 ${who}` },
+  'kill-leader': { text: (who) => `如果领导者 ${who} 宕机了呢？已确认的内容一个都不能丢。`, action: (who) => `杀死 ${who}` },
   restart: { text: (who) => `${who} 已停止。重新启动它：它读自己的磁盘，然后追上来。`, action: (who) => `重启 ${who}` },
   crashed: { text: (who) => `${who} 自己停止了。报告在“成员”页。`, action: (who) => `查看 ${who}` },
   'no-quorum': {
     text: (who, others) =>
-      `能互相通信的成员不足多数派（quorum），什么都无法提交。${others.length === 0 ? '' : '一起'}重启 ${chineseList([who, ...others])} 就能恢复。`,
+      `能互相通信的成员不足多数派（quorum），什么都无法提交。${others.length === 0 ? '' : '一起'}重启 ${chineseList([who, ...others])} 就能恢复多数派。`,
     action: (who) => `重启 ${who}`,
   },
-  thaw: { text: (who) => `${who} 被冻结。别的成员分不清它是死是活，它自己不知道时间在走。`, action: (who) => `解冻 ${who}` },
+  thaw: { text: (who) => `${who} 被冻结。在别的成员看来它和宕机一样，它自己不知道时间在走。`, action: (who) => `解冻 ${who}` },
   cut: { text: () => '把网络切成两半：只有拥有多数派的一侧能继续。', action: () => '切断网络' },
   'write-minority': { text: (who) => `向少数派一侧的 ${who} 写入一个键：请求一直挂起，最后超时。`, action: (who) => `向 ${who} 写入` },
   heal: { text: () => '恢复网络，看各份日志 log 如何重新一致。', action: () => '恢复' },

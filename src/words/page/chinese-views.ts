@@ -21,7 +21,7 @@ export const chineseViews: ViewWords = {
   breakpointsExplained: '条件一旦成立，时间就会停住。条件与 play until 的相同。',
   condition: '条件',
   addBreakpoint: '添加',
-  ideas: '可以从这些条件开始',
+  ideas: '示例',
   noBreakpoints: '还没有断点。',
   hits: (count) => (count === 0 ? '从未命中' : `命中 ${count} 次`),
   lastHit: (at) => `最近一次在 ${at}`,
