@@ -5,13 +5,13 @@ import type { LessonView } from '#view/lesson.ts';
 import { useActions, useWords } from '#ui/hooks/playground-context.ts';
 
 export function Loss({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const words = useWords().lesson;
+  const { lesson: words, names } = useWords();
   const { openLesson } = useActions();
   const { lost, name, beat, phase } = lesson;
   if (lost.length === 0 || phase === 'standing') return undefined;
   return (
     <div className="lesson-loss" role="alert">
-      <p>{words.lost(lost.join(', '))}</p>
+      <p>{words.lost(names(lost))}</p>
       {name !== '' && (
         <button type="button" className="button" onClick={() => openLesson(name, beat)}>
           {words.again}

@@ -60,13 +60,14 @@ function Verdict({ last }: { readonly last: VerdictView }): JSX.Element {
 /** Guarantees that are broken by now, whoever broke them. */
 function Broken(): JSX.Element | undefined {
   const { broken } = useTakeoverWords();
+  const listed = useWords().names;
   const { property } = useInspectWords().safety;
   const safety = useView((state) => state.frame?.safety);
   const names = (safety ?? []).flatMap((each) => (each.state === 'violated' ? [property(each.property).name] : []));
   if (names.length === 0) return undefined;
   return (
     <p className="takeover-broken">
-      <strong>{broken}</strong> {names.join(', ')}
+      <strong>{broken}</strong> {listed(names)}
     </p>
   );
 }
