@@ -79,8 +79,8 @@ const STATES: readonly (readonly [string, (playground: Playground) => Promise<vo
       await playground.openPanel('Details');
       await page.getByRole('tab', { name: 'Member', exact: true }).click();
       await page.getByRole('group', { name: 'Member', exact: true }).getByRole('button', { name: 'etcd-1' }).click();
-      for (const section of ['Log of its process', 'State and queues']) await page.getByText(section).click();
-      await expect(page.getByRole('searchbox', { name: 'Search in the log' })).toBeVisible();
+      for (const section of ['Process log', 'State and queues']) await page.getByText(section).click();
+      await expect(page.getByRole('searchbox', { name: 'Search the log' })).toBeVisible();
     },
   ],
   [

@@ -62,7 +62,7 @@ test('a dead leader and its successor, with details and terminal, dark', async (
   await playground.toMember(leader, 'Kill');
   await playground.openPanel('Details');
   await playground.openPanel('Terminal');
-  await stepUntil(playground, 'one term', /asks for votes|leads term 3\. Committed/);
+  await stepUntil(playground, 'one term', /is asking for votes|leads term 3\. Committed/);
   await stepUntil(playground, 'one message', /leads term 3\. Committed/);
   await expectPicture(page, 'successor-dark.png');
 });
@@ -75,7 +75,7 @@ test('a network cut in two, on a phone', async ({ playground, page }) => {
   await page.getByRole('button', { name: 'Cut the network' }).click();
   await playground.member(leader).click();
   await page.getByRole('button', { name: 'Cut here' }).click();
-  await stepUntil(playground, 'one term', /asks for votes|leads term 3\. Committed/);
+  await stepUntil(playground, 'one term', /is asking for votes|leads term 3\. Committed/);
   await stepUntil(playground, 'one message', /leads term 3\. Committed/);
   await expectPicture(page, 'cut-network-phone.png');
 });

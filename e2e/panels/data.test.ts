@@ -126,7 +126,7 @@ test('a watch runs in a terminal of its own, is listed with its events, and can 
   const told = page.getByRole('list', { name: 'Events, newest first' });
   await expect(told.getByRole('listitem')).toHaveCount(2);
   await expect(told.getByRole('listitem').first()).toContainText('/w/a');
-  await page.getByRole('button', { name: /^Stop the watch of you/ }).click();
+  await page.getByRole('button', { name: /^Stop the watch on .* \(you\)$/ }).click();
   await expect(page.getByText('Nobody is watching.')).toBeVisible();
 });
 
@@ -190,7 +190,7 @@ test('leadership is handed over, and a dead member is replaced in the right orde
   await open(playground, 'Members');
   const { leader, term } = await playground.waitForLeader();
   const other = ['etcd-1', 'etcd-2', 'etcd-3'].find((name) => name !== leader) ?? '';
-  await page.getByRole('button', { name: `Hand the leadership to ${other}` }).click();
+  await page.getByRole('button', { name: `Transfer leadership to ${other}` }).click();
   expect((await playground.waitForLeader({ after: term })).leader).toBe(other);
   // etcd takes a member for healthy after five seconds of its own.
   const handed = await playground.seconds();

@@ -18,14 +18,14 @@ test('an election was decided by the death of the leader, and by the timeouts th
   await playground.pause();
   await page.getByRole('button', { name: 'When was it decided?' }).click();
   const answer = page.getByRole('region', { name: 'When was it decided?' });
-  await expect(answer.getByRole('heading')).toHaveText(/^etcd-\d won the election of term 3$/);
+  await expect(answer.getByRole('heading')).toHaveText(/^etcd-\d won the election in term 3$/);
   // The cluster is there all the while.
   await expect(playground.member(leader)).toBeVisible();
   // The way back of the answer is no garbage.
   await page.requestGC();
   const death = answer.getByRole('listitem').filter({ hasText: 'play kill leader' });
-  await expect(death).toContainText('Before it 0% of the replays end this way, after it 100%.', { timeout: 120_000 });
-  await expect(answer.getByRole('table', { name: 'with all that was done later' })).toBeAttached();
+  await expect(death).toContainText('Before it, 0% of the replays end this way; after it, 100%.', { timeout: 120_000 });
+  await expect(answer.getByRole('table', { name: 'with everything done later' })).toBeAttached();
   await expect(page.locator('.tape-decided .decided-untouched')).toBeVisible();
   await death.getByRole('button', { name: 'Go to just before' }).click();
   await expect(page.getByText(/^The past: /)).toBeVisible();
@@ -60,7 +60,7 @@ test('a scenario sends its reader to ask, and has the answer in its panel', asyn
   await playground.open();
   await page.getByRole('button', { name: 'Help' }).click();
   await page.getByRole('button', { name: 'Scenarios: short runs, one idea each' }).click();
-  const scenario = page.getByRole('dialog', { name: 'Scenarios' }).getByRole('listitem', { name: 'Decided long before' });
+  const scenario = page.getByRole('dialog', { name: 'Scenarios' }).getByRole('listitem', { name: 'Decided long in advance' });
   await scenario.getByRole('button', { name: 'Open' }).click();
   const panel = page.getByRole('region', { name: 'Lesson' });
   await panel.getByRole('button', { name: /^Next/ }).click({ timeout: 60_000 });

@@ -6,8 +6,8 @@ import { expect, test } from '../support/playground.ts';
 test('a defect of etcd is opened from the list, and says where it was reported', async ({ playground, page }) => {
   await playground.open();
   await page.getByRole('button', { name: 'Help' }).click();
-  await page.getByRole('button', { name: 'Defects and surprises of etcd, as short runs' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Defects and surprises of etcd' });
+  await page.getByRole('button', { name: 'etcd defects and surprises, as short runs' }).click();
+  const dialog = page.getByRole('dialog', { name: 'etcd defects and surprises' });
   await expect(dialog.getByRole('listitem')).toHaveCount(DEFECT_IDS.length);
   const defect = dialog.getByRole('listitem').filter({ hasText: 'Neither equal nor unequal' });
   await expect(defect.getByRole('link', { name: 'etcd issue 10566' })).toHaveAttribute(

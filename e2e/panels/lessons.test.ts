@@ -113,8 +113,8 @@ test.describe('a lesson', () => {
     const lesson = new Lesson(page);
     await lesson.open('33-remove-the-leader', 3);
     await playground.type('etcdctl move-leader 72ab37cc61e2023b');
-    await expect(lesson.panel).toContainText('Your way: one command', { timeout: 60_000 });
-    await expect(lesson.panel).toContainText('The shortest known: one command');
+    await expect(lesson.panel).toContainText('Your solution: one command', { timeout: 60_000 });
+    await expect(lesson.panel).toContainText('Shortest known: one command');
   });
 
   for (const { name, beat, choice, because } of [
@@ -190,7 +190,7 @@ test.describe('a lesson', () => {
     await lesson.isSeen();
     await lesson.next.click();
     await lesson.isAt(6);
-    await expect(lesson.panel).toContainText('0 of 1 right at the first try.', { timeout: 30_000 });
+    await expect(lesson.panel).toContainText('0 of 1 right on the first try.', { timeout: 30_000 });
     await lesson.panel.getByRole('button', { name: '4 The leader dies' }).first().click();
     await expect(lesson.panel).toContainText('The leader dies', { timeout: 60_000 });
   });

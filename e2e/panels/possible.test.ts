@@ -13,9 +13,9 @@ test('a drawn state is answered by a run that leads there, or by the rule that f
   await playground.open();
   const dialog = await openQuestion(page);
   const ask = dialog.getByRole('button', { name: 'Can this happen?' });
-  await dialog.getByRole('combobox', { name: 'Draw an example…' }).selectOption('A log whose terms fall');
+  await dialog.getByRole('combobox', { name: 'Draw an example…' }).selectOption('A log whose terms decrease');
   await ask.click();
-  await expect(dialog).toContainText('No. Terms never fall within a log. Entry 4 of S1 is of term 2');
+  await expect(dialog).toContainText('No. Terms never decrease within a log. Entry 4 of S1 is from term 2');
   await expect(dialog.getByRole('img', { name: 'S1, entry 4: term 2' })).toBeVisible();
   // By keyboard: the entry that is wrong, and the one after it.
   await dialog.getByRole('button', { name: 'S1, entry 3: term 3' }).focus();
@@ -44,14 +44,14 @@ test('terms of members that do not lead, and who is dead', async ({ playground, 
   await dialog.getByRole('combobox', { name: 'Draw an example…' }).selectOption('Two leaders at once');
   await dialog.getByRole('checkbox', { name: 'S2 is dead' }).click();
   await ask.click();
-  await expect(dialog).toContainText('No. A dead member does not lead. S2 is dead, and leads term 3');
-  await dialog.getByRole('combobox', { name: 'What S2 is' }).selectOption('in term 3');
+  await expect(dialog).toContainText('No. A dead member does not lead. S2 is dead but leads term 3');
+  await dialog.getByRole('combobox', { name: 'Role of S2' }).selectOption('in term 3');
   // By keyboard.
   await dialog.getByRole('checkbox', { name: 'S3 is dead' }).focus();
   await page.keyboard.press('Space');
-  await dialog.getByRole('combobox', { name: 'What S3 is' }).selectOption('in term 4');
+  await dialog.getByRole('combobox', { name: 'Role of S3' }).selectOption('in term 4');
   await ask.click();
-  await expect(dialog).toContainText('S3 comes to term 4: it asks for votes, and nobody hears it.S2, S3 die.');
+  await expect(dialog).toContainText('S3 moves to term 4: it asks for votes, but nobody hears it.S2, S3 die.');
   await dialog.getByRole('button', { name: 'Play this run' }).click();
   await expect(dialog).toBeHidden();
   // The run ends as it was drawn, and is drawn so again.

@@ -104,7 +104,7 @@ test.describe('the terminal', () => {
     await expect(page.getByText('etcd-2 $').last()).toBeVisible();
     await second.fill('etcdctl watch foo');
     await second.press('Enter');
-    const more = page.getByRole('button', { name: 'More of the terminal' });
+    const more = page.getByRole('button', { name: 'More terminal actions' });
     await more.click();
     await page.getByRole('menuitemcheckbox', { name: 'Side by side' }).click();
     const first = page.getByRole('textbox', { name: 'Command line, terminal 1' });
@@ -132,7 +132,7 @@ test.describe('the terminal', () => {
     await playground.type('etcdctl put foo bar');
     await expect(playground.output).toContainText('OK');
     expect((await header.boundingBox())?.height).toBeLessThan(56);
-    const more = page.getByRole('button', { name: 'More of the terminal' });
+    const more = page.getByRole('button', { name: 'More terminal actions' });
     await more.focus();
     await page.keyboard.press('Enter');
     await expect(page.getByRole('menuitem', { name: 'Play a script…' })).toBeFocused();
@@ -152,7 +152,7 @@ test.describe('the terminal', () => {
 
   test('plays a script file of the visitor’s in the place of the cluster', async ({ playground, page }) => {
     const chosen = page.waitForEvent('filechooser');
-    await page.getByRole('button', { name: 'More of the terminal' }).click();
+    await page.getByRole('button', { name: 'More terminal actions' }).click();
     await page.getByRole('menuitem', { name: 'Play a script…' }).click();
     const buffer = Buffer.from('play new --nodes 5 --seed 11\n@3s play freeze etcd-5\n');
     await (await chosen).setFiles({ name: 'five members.play', mimeType: 'text/plain', buffer });
@@ -199,7 +199,7 @@ test.describe('the terminal', () => {
     };
     await playground.begin(async () => page.goto(`./#${runToFragment(spec)}`));
     await playground.setPace('10×');
-    const told = new RegExp(String.raw`^${victim} stopped at a failed check: tocommit\(\d+\) is out of range`);
+    const told = new RegExp(String.raw`^${victim} stopped on a failed check: tocommit\(\d+\) is out of range`);
     await expect(page.getByText(told)).toBeVisible({ timeout: 15_000 });
     await expect(playground.member(victim)).toHaveAccessibleName(/crashed/);
     await page.getByRole('button', { name: 'Copy the report' }).click();
@@ -222,7 +222,7 @@ test.describe('the terminal on a phone', () => {
     await playground.open();
     await playground.type('etcdctl put food 1');
     await expect(playground.output).toContainText('OK');
-    const bar = page.getByRole('toolbar', { name: 'Keys of the terminal' });
+    const bar = page.getByRole('toolbar', { name: 'Terminal keys' });
     for (const button of await bar.getByRole('button').all()) {
       const box = await button.boundingBox();
       expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
@@ -241,9 +241,9 @@ test.describe('the terminal on a phone', () => {
     await press('Right');
     await page.keyboard.type('Y');
     await expect(input).toHaveValue('etcdctl membeXrY ');
-    await press('Earlier line');
+    await press('Previous line');
     await expect(input).toHaveValue('etcdctl put food 1');
-    await press('Later line');
+    await press('Next line');
     await expect(input).toHaveValue('');
     await playground.type('etcdctl watch food');
     await expect(playground.terminal.getByRole('button', { name: 'Interrupt', exact: true })).toBeVisible();
@@ -261,7 +261,7 @@ test.describe('the terminal for all', () => {
       await playground.type('etcdctl put foo bar');
       await playground.type('etcdctl nosuch');
       await page.getByRole('button', { name: 'New terminal' }).click();
-      await page.getByRole('button', { name: 'More of the terminal' }).click();
+      await page.getByRole('button', { name: 'More terminal actions' }).click();
       expect(await findings(page)).toEqual([]);
     });
   }

@@ -50,7 +50,7 @@ test.describe('why', () => {
   test('a leader leads is answered before anybody asks, with the votes and the paper', async ({ playground }) => {
     const { leader } = await begin(playground, 3);
     await expect(why(playground).getByRole('heading')).toHaveText(`Why does ${leader} lead term 2?`);
-    await expect(why(playground)).toContainText('voted for it; 2 are a majority.');
+    await expect(why(playground)).toContainText('voted for it; a majority is 2.');
     await expect(why(playground)).toContainText('Raft §5.2');
   });
 
@@ -69,7 +69,7 @@ test.describe('why', () => {
     const choice = page.getByLabel('Which request');
     await expect(choice.locator('option', { hasText: 'put foo lost' })).toHaveCount(1);
     await choice.selectOption({ index: 1 });
-    await expect(why(playground).getByRole('heading')).toHaveText('Why does “put foo lost” hang?');
+    await expect(why(playground).getByRole('heading')).toHaveText('Why is “put foo lost” hanging?');
     await expect(why(playground)).toContainText('has not acknowledged it: the link to the leader is cut.');
     await playground.pause();
     await expect(why(playground)).toContainText('1 of 5, a majority is 3.');
@@ -180,9 +180,9 @@ test('a member shows its log, and it is searched', async ({ playground, page }) 
   const { leader } = await begin(playground, 3);
   await tab(playground, 'Member').click();
   await page.getByRole('group', { name: 'Member', exact: true }).getByRole('button', { name: leader }).click();
-  await page.getByText('Log of its process').click();
-  await page.getByRole('searchbox', { name: 'Search in the log' }).fill('became leader');
-  await expect(page.getByRole('list', { name: 'Log of its process' })).toContainText('became leader at term 2');
+  await page.getByText('Process log').click();
+  await page.getByRole('searchbox', { name: 'Search the log' }).fill('became leader');
+  await expect(page.getByRole('list', { name: 'Process log' })).toContainText('became leader at term 2');
   await page.getByText('State and queues').click();
   await expect(page.getByText(/\d+ of \d+ ticks of 100 ms/)).toBeVisible();
 });

@@ -34,7 +34,7 @@ for (const release of ETCD_RELEASES)
 
     test('--write: a change is shown as a command, and sent when somebody agrees', async ({ page }) => {
       await page.goto(writingAddress);
-      await expect(page.getByText('A real cluster, can be changed')).toBeVisible();
+      await expect(page.getByText('A real cluster, writable')).toBeVisible();
       const putKey = async (value: string): Promise<void> => {
         await page.getByRole('button', { name: 'New key' }).first().click();
         const form = page.getByRole('form', { name: 'New key' });
@@ -71,7 +71,7 @@ for (const release of ETCD_RELEASES)
       await page.getByRole('navigation', { name: 'Data views' }).getByRole('button', { name: 'Members' }).click();
       const before = await page.getByRole('status').first().innerText();
       await page
-        .getByRole('button', { name: /Hand the leadership/ })
+        .getByRole('button', { name: /Transfer leadership/ })
         .first()
         .click();
       await question.getByRole('button', { name: 'Send it' }).click();
@@ -215,7 +215,7 @@ for (const release of ETCD_RELEASES)
         await expect(page.getByRole('button', { name, exact: true })).toHaveCount(0);
 
       await etcd.kill(2);
-      await expect(page.getByRole('region', { name: 'Addresses without a usable answer' })).toContainText('nothing listens there');
+      await expect(page.getByRole('region', { name: 'Addresses without a usable answer' })).toContainText('nothing is listening there');
       await expect(members.filter({ hasText: 'does not answer' })).toHaveCount(1);
       await expect(page.getByRole('status').first()).toHaveText(/^real-\d leads in term \d+$/);
 

@@ -14,12 +14,12 @@ test('a file that is no run leaves the cluster, one that is a scenario takes its
   await expect(playground.output).toContainText('OK');
   const open = async (name: string, text: string): Promise<void> => {
     const chosen = page.waitForEvent('filechooser');
-    await page.getByRole('button', { name: 'More of the terminal' }).click();
+    await page.getByRole('button', { name: 'More terminal actions' }).click();
     await page.getByRole('menuitem', { name: 'Play a script…' }).click();
     await (await chosen).setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text, 'utf16le') });
   };
   await open('etcd.yml', '\ufeffinitial-cluster: a=http://a:2380\r\n');
-  await expect(page.getByRole('alert')).toContainText('etcd.yml was not opened: it looks like a configuration');
+  await expect(page.getByRole('alert')).toContainText('etcd.yml was not opened: it looks like an etcd configuration');
   await expect(playground.member('etcd-3')).toBeVisible();
   await open('one.play', '\ufeffplay new --nodes 1 --seed 11\r\nplay run 2s\r\n');
   await expect(playground.member('etcd-3')).toBeHidden();
@@ -48,10 +48,10 @@ test('a history of clients is judged beside the cluster', async ({ playground, p
       .locator('input[type=file]')
       .setInputFiles({ name: 'register.edn', mimeType: 'text/plain', buffer: Buffer.from(lines.join('\r\n')) });
   await open(operations);
-  const dialog = page.getByRole('dialog', { name: 'What clients asked and heard: register.edn' });
+  const dialog = page.getByRole('dialog', { name: 'Client requests and answers: register.edn' });
   await expect(dialog.getByRole('status')).toContainText('Not linearizable: no order explains');
   await expect(dialog.getByRole('listitem').filter({ hasText: 'read → 2' })).toBeVisible();
-  await dialog.getByRole('combobox', { name: 'Held against' }).selectOption({ label: 'a lock' });
+  await dialog.getByRole('combobox', { name: 'Checked against' }).selectOption({ label: 'a lock' });
   await expect(dialog.getByRole('status')).toContainText('Line 1: a mutex has no such operation');
   await dialog.getByRole('button', { name: 'Close' }).click();
   await page.getByRole('button', { name: 'Share' }).click();
@@ -87,13 +87,13 @@ test('logs of real members tell what happened beside the cluster, and it can be 
   await page.locator('input[type=file]').setInputFiles([one]);
   const dialog = page.getByRole('dialog', { name: 'What happened: one.log' });
   const killed = dialog.getByRole('listitem').filter({ hasText: 'ends without logging a shutdown.' });
-  await expect(killed).toContainText('probably The process of b2 ends');
-  await killed.getByText('The process of').click();
+  await expect(killed).toContainText('probably b2’s process ends');
+  await killed.getByText('’s process').click();
   await expect(killed).toContainText('one.log:4');
   await expect(killed).toContainText('unexpected EOF');
   // The log of the other member proves it, and has its name.
   await dialog.locator('input[type=file]').setInputFiles([two]);
-  await expect(killed).toContainText(/\d The process of db-2 ends/);
+  await expect(killed).toContainText(/\d db-2’s process ends/);
   await dialog.getByRole('button', { name: 'Explain' }).click();
   await expect(dialog).toContainText('its heartbeats stopped');
   await expect(playground.runLine).toHaveText(run);
@@ -140,12 +140,12 @@ test('a snapshot file of a real etcd begins a cluster; one that is damaged chang
     await expect(dialog).toBeVisible();
   };
   await open('cut.db', file.subarray(0, 20_000));
-  await expect(dialog.getByRole('status')).toContainText('This snapshot is cut off');
+  await expect(dialog.getByRole('status')).toContainText('This snapshot is truncated');
   await dialog.getByRole('button', { name: 'Close' }).click();
   await expect(playground.runLine).toHaveText(run);
 
   await open('cut.db.gz', gzipSync(file).subarray(0, 1500));
-  await expect(dialog.getByRole('status')).toContainText('This snapshot is cut off');
+  await expect(dialog.getByRole('status')).toContainText('This snapshot is truncated');
   await dialog.getByRole('button', { name: 'Close' }).click();
 
   await open('backup.db.gz', gzipSync(file));
@@ -153,7 +153,7 @@ test('a snapshot file of a real etcd begins a cluster; one that is damaged chang
   await dialog.getByRole('textbox', { name: /begin with/ }).fill('gr');
   await dialog.getByRole('button', { name: 'Choose' }).click();
   await expect(dialog.getByRole('status')).toContainText('1 key that begins with gr.');
-  await playground.begin(() => dialog.getByRole('button', { name: 'Begin with them' }).click());
+  await playground.begin(() => dialog.getByRole('button', { name: 'Start with these keys' }).click());
   await playground.type("clear; etcdctl get '' --prefix");
   await expect(playground.output).toHaveText(/^greeting\s*hello again$/);
 });

@@ -53,7 +53,7 @@ test.describe('what the first released page stored', FRESH_BROWSER, () => {
     await leavePlayground(page);
     await writeStorage(page, asOlder(unpack(released('everything.storage'))));
     await page.goto('./');
-    await expect(page.getByRole('status').filter({ hasText: 'An earlier version of this page began the run' })).toBeVisible({
+    await expect(page.getByRole('status').filter({ hasText: 'An earlier version of this page started the run' })).toBeVisible({
       timeout: 60_000,
     });
     await expectEverything(playground);

@@ -67,7 +67,7 @@ test.describe('sharing', () => {
     };
     await open('broken.json', Buffer.from('{"etcd-playground run": 1,\n"seed": "x"}'));
     await expect(page.getByRole('alert')).toContainText('broken.json was not opened');
-    await expect(page.getByRole('alert')).toContainText('The present cluster is untouched.');
+    await expect(page.getByRole('alert')).toContainText('The current cluster is unchanged.');
     await open(trace.name, trace.bytes);
     await expect(page.getByRole('dialog')).toBeHidden();
     // The run before stood at the same instant, but at its present.

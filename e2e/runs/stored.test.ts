@@ -139,7 +139,7 @@ test.describe('a link', () => {
     await expect(playground.answers).toContainText('OK');
     await page.goto('about:blank');
     await page.goto('./#run=%%%garbage');
-    await expect(page.getByRole('alert')).toContainText('The link holds no run that can be played');
+    await expect(page.getByRole('alert')).toContainText('The link does not contain a playable run');
     await playground.waitForLeader();
     await page.goto('about:blank');
     await page.goto('./');

@@ -19,11 +19,11 @@ test('what was done in the past is held against what went before: where they par
   await playground.pause();
   await page.getByRole('button', { name: /branches/ }).click();
   await page
-    .getByRole('button', { name: /^Compare with the present one/ })
+    .getByRole('button', { name: /^Compare with the current one/ })
     .first()
     .click();
   const dialog = page.getByRole('dialog', { name: 'Two branches side by side' });
-  await expect(dialog.getByText(/They part at/)).toBeVisible({ timeout: 20_000 });
+  await expect(dialog.getByText(/They diverge at/)).toBeVisible({ timeout: 20_000 });
   await expect(dialog.getByRole('img', { name: /Both branches on one timeline/ })).toBeVisible();
   await expect(dialog.getByText(/log entr(y|ies) differ/).first()).toBeVisible();
   expect(await findings(page)).toEqual([]);

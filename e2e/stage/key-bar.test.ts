@@ -6,7 +6,7 @@ test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true
 
 const commandLine = (page: Page): Locator => page.getByRole('textbox', { name: 'Command line' });
 const key = (page: Page, name: string): Locator =>
-  page.getByRole('toolbar', { name: 'Keys of the terminal' }).getByRole('button', { name, exact: true });
+  page.getByRole('toolbar', { name: 'Terminal keys' }).getByRole('button', { name, exact: true });
 const caret = async (page: Page): Promise<number | null> =>
   commandLine(page).evaluate((input) => (input instanceof HTMLInputElement ? input.selectionStart : null));
 
@@ -14,12 +14,12 @@ async function openTerminal(playground: Playground): Promise<void> {
   await playground.open();
   await playground.openPanel('Terminal');
   await commandLine(playground.page).tap();
-  await expect(playground.page.getByRole('toolbar', { name: 'Keys of the terminal' })).toBeVisible();
+  await expect(playground.page.getByRole('toolbar', { name: 'Terminal keys' })).toBeVisible();
 }
 
 test('the bar is there, within reach and large enough for a finger', async ({ playground, page }) => {
   await openTerminal(playground);
-  const buttons = await page.getByRole('toolbar', { name: 'Keys of the terminal' }).getByRole('button').all();
+  const buttons = await page.getByRole('toolbar', { name: 'Terminal keys' }).getByRole('button').all();
   expect(buttons).toHaveLength(6);
   for (const button of buttons) {
     const box = (await button.boundingBox()) ?? { x: -1, y: 0, width: 0, height: 0 };
@@ -48,7 +48,7 @@ test('what was clicked leaves the buttons of the panels and the bar in sight, an
   await playground.toMember('etcd-1', 'Kill');
   await expect(playground.lastLine).toHaveText('play kill etcd-1');
   for (const name of ['Log', 'Details', 'Terminal']) await expectClearOfTape(page, page.getByRole('button', { name, exact: true }));
-  const bar = page.getByRole('toolbar', { name: 'Keys of the terminal' });
+  const bar = page.getByRole('toolbar', { name: 'Terminal keys' });
   await playground.openPanel('Terminal');
   await expectClearOfTape(page, bar);
   // One branch more makes the tape higher.
@@ -71,7 +71,7 @@ test('the arrows recall lines and move the caret', async ({ playground, page }) 
   await openTerminal(playground);
   await playground.type('etcdctl version');
   await expect(playground.output).toContainText('etcdctl version: 3.5');
-  await key(page, 'Earlier line').tap();
+  await key(page, 'Previous line').tap();
   await expect(commandLine(page)).toHaveValue('etcdctl version');
   const end = 'etcdctl version'.length;
   await commandLine(page).evaluate((input) => {
@@ -83,7 +83,7 @@ test('the arrows recall lines and move the caret', async ({ playground, page }) 
   await expect.poll(async () => caret(page)).toBe(end - 2);
   await key(page, 'Right').tap();
   await expect.poll(async () => caret(page)).toBe(end - 1);
-  await key(page, 'Later line').tap();
+  await key(page, 'Next line').tap();
   await expect(commandLine(page)).toHaveValue('');
   await expect(commandLine(page)).toBeFocused();
 });

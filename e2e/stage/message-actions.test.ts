@@ -65,7 +65,7 @@ test('all fields of a message are said in words', async ({ playground, page }) =
     sender,
     receiver,
     'term of the sender': '2',
-    'term of the entry before, or of the last one': '2',
+    'term of the preceding entry, or of the last one': '2',
     'entry that it refers to': '8',
     'entries that it carries': '1 (9..9)',
     'committed, as far as the sender knows': '8',

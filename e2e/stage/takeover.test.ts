@@ -51,7 +51,7 @@ test('two votes make two leaders, and the guarantee falls when they lead: on a p
   await expect(lessonOf(page)).toContainText('“Refuse” was right.');
   await expect(lessonOf(page)).toContainText('Now a term may have two leaders.');
   await expect(lessonOf(page).getByText(/^Broken:.*Election safety/)).toBeVisible();
-  await lessonOf(page).getByRole('button', { name: 'Begin again' }).click();
+  await lessonOf(page).getByRole('button', { name: 'Start again' }).click();
   await expect(lessonOf(page)).toContainText('etcd-1 asks for your vote in term 2.', { timeout: 60_000 });
   await expect(lessonOf(page).getByText('Broken:')).toBeHidden();
 });
@@ -74,7 +74,7 @@ test('a member is taken over from its card, answers in turns and against the clo
   // The terminal talks to the first member, which passes it on to the leader.
   expect(leader).not.toBe('etcd-1');
   await playground.type('etcdctl put a 1');
-  await panel.getByRole('button', { name: 'Write it down, and send it to all' }).click();
+  await panel.getByRole('button', { name: 'Append it and send it to everyone' }).click();
   await expect(players.nth(0)).toContainText('1 of 1 right');
   await expect(players.nth(1)).toHaveAttribute('aria-current', 'true');
   await next.click();
@@ -107,7 +107,7 @@ test('a link that is shared while a member is asked asks whoever opens it the sa
   await playground.member(leader).locator('.disc').click();
   await page.getByRole('region', { name: leader, exact: true }).getByRole('button', { name: 'Take over' }).click();
   await playground.type('etcdctl put a 1');
-  const question = 'etcd-1 passes on what a client wants to write.';
+  const question = 'etcd-1 forwards a client’s write.';
   await expect(panelOf(page)).toContainText(question);
   await page.getByRole('button', { name: 'Share' }).click();
   const address = await page.getByRole('dialog').getByRole('textbox', { name: 'Link' }).inputValue();

@@ -23,17 +23,17 @@ export type OtherKind =
   | 'binary';
 
 const NAMES: Readonly<Record<OtherKind, string>> = {
-  snapshot: 'a snapshot of etcd',
+  snapshot: 'an etcd snapshot',
   'simulated-snapshot': 'a snapshot of a simulated cluster',
   history: 'a history of operations',
   'member-log': 'the log of an etcd member',
-  configuration: 'a configuration of etcd',
+  configuration: 'an etcd configuration',
   image: 'an image',
   archive: 'an archive',
   document: 'a PDF document',
   page: 'a web page',
-  data: 'JSON data, but no saved run or trace',
-  binary: 'no text',
+  data: 'JSON data, but not a saved run or trace',
+  binary: 'binary data',
 };
 
 /** In English: for terminals and commands. */

@@ -24,9 +24,9 @@ export type CodePage = 'western' | 'gb18030' | 'utf-8' | 'utf-16' | 'utf-32';
 const CODE_PAGES: Readonly<Record<CodePage, string>> = {
   western: 'a Windows code page such as Windows-1252',
   gb18030: 'GB18030 (GBK)',
-  'utf-8': 'UTF-8, and damaged there',
-  'utf-16': 'UTF-16, and damaged',
-  'utf-32': 'UTF-32, and damaged',
+  'utf-8': 'UTF-8, but damaged there',
+  'utf-16': 'UTF-16, but damaged',
+  'utf-32': 'UTF-32, but damaged',
 };
 
 const MIB = 1024 * 1024;
@@ -39,11 +39,11 @@ export function problemText(problem: FileProblem): string {
     case 'too-large':
       return `${problem.unpacked ? 'unpacked, the file is' : 'the file is'} larger than ${problem.max / MIB} MiB`;
     case 'damaged-gzip':
-      return 'the file is compressed (gzip), and cut off or damaged';
+      return 'the file is compressed (gzip), but truncated or damaged';
     case 'compressed':
       return 'the file is compressed (gzip): unpack it first';
     case 'code-page':
-      return `line ${problem.line}: byte 0x${problem.byte.toString(16)} is no UTF-8. The text is probably in ${CODE_PAGES[problem.codePage]}: save it as UTF-8`;
+      return `line ${problem.line}: byte 0x${problem.byte.toString(16)} is not valid UTF-8. The text is probably in ${CODE_PAGES[problem.codePage]}: save it as UTF-8`;
     case 'not-text':
       return `line ${problem.line}: not a text file`;
   }

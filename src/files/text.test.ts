@@ -38,18 +38,18 @@ describe('a file of text', () => {
   it.each([
     [Uint8Array.of(), 'the file is empty'],
     [utf8('\ufeff \r\n'), 'the file is empty'],
-    [gzipSync(utf8(LINES)).subarray(0, 40), 'the file is compressed (gzip), and cut off or damaged'],
+    [gzipSync(utf8(LINES)).subarray(0, 40), 'the file is compressed (gzip), but truncated or damaged'],
     [
       concatBytes([utf8('play new\r\n# f'), Uint8Array.of(0xfc), utf8('r Anna\n')]),
-      'line 2: byte 0xfc is no UTF-8. The text is probably in a Windows code page such as Windows-1252: save it as UTF-8',
+      'line 2: byte 0xfc is not valid UTF-8. The text is probably in a Windows code page such as Windows-1252: save it as UTF-8',
     ],
     [
       concatBytes([utf8('# '), Uint8Array.of(0xb3, 0xc9, 0xd4, 0xb1), utf8('\n')]),
-      'line 1: byte 0xb3 is no UTF-8. The text is probably in GB18030 (GBK): save it as UTF-8',
+      'line 1: byte 0xb3 is not valid UTF-8. The text is probably in GB18030 (GBK): save it as UTF-8',
     ],
     [
       concatBytes([utf8('# 成员 Zo'), Uint8Array.of(0xeb), utf8('\n')]),
-      'line 1: byte 0xeb is no UTF-8. The text is probably in UTF-8, and damaged there: save it as UTF-8',
+      'line 1: byte 0xeb is not valid UTF-8. The text is probably in UTF-8, but damaged there: save it as UTF-8',
     ],
     [utf8('play new\n\u0001'), 'line 2: not a text file'],
   ])('that cannot be read says why: %#', (file, said) => {

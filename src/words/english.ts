@@ -55,13 +55,13 @@ const KINDS: Readonly<Record<MessageView['kind'], string>> = {
 
 /** The run came back, and another version of the engine had played it. */
 const OLDER = {
-  'goes-on': 'An earlier version of this page began the run, and this one goes on with it.',
-  'played-again': 'An earlier version of this page began the run, and this one has played its commands again.',
+  'goes-on': 'An earlier version of this page started the run, and this one continues it.',
+  'played-again': 'An earlier version of this page started the run, and this one has replayed its commands.',
 };
 
 const RESULTS = {
   'no-storage':
-    'The browser’s storage refuses or does not answer: this cluster lives in memory, and a reload forgets what happens from now on.',
+    'The browser’s storage is blocked or not responding: this cluster lives in memory, and a reload loses what happens from now on.',
   'second-tab': 'Another tab has the stored cluster. This one has its own, which is not saved.',
 } as const;
 
@@ -75,7 +75,7 @@ export const english = {
   tryAgain: 'Try again',
   run: (nodes: number, seed: number): string => `${nodes === 1 ? '1 member' : `${nodes} members`} · seed ${seed} · `,
   release: (profile: string): string => `etcd ${profile}`,
-  otherRelease: 'A new cluster of another etcd version',
+  otherRelease: 'New cluster with another etcd version',
   headline: (situation: Situation): Phrase => englishHeadline(situation),
   fact: (item: FeedItem): FactSentence => englishFact(item),
   list: (names: readonly string[]): string => englishList(names),
@@ -212,7 +212,7 @@ export const english = {
     },
     needsTime: 'Time is paused. Run it to get an answer.',
     /** A member that the visitor decides for is asked something. */
-    needsDecision: (member: string): string => `${member} waits for your decision.`,
+    needsDecision: (member: string): string => `${member} is waiting for your decision.`,
     run: 'Run',
     stepBack: 'Step back',
     scrub: 'Go to a moment of the run',
@@ -227,8 +227,8 @@ export const english = {
     title: 'Space-time diagram',
     time: 'Space-time',
     label: (from: number, to: number): string => `Space-time diagram from ${instantText(from)} s to ${instantText(to)} s`,
-    zoomIn: 'Closer',
-    zoomOut: 'Farther',
+    zoomIn: 'Zoom in',
+    zoomOut: 'Zoom out',
     quiet: (micros: number): string => durationText(micros),
     applied: (index: number): string => `applied up to ${index}`,
     /** What a member was for a while. */
@@ -265,7 +265,7 @@ export const english = {
     uncommitted: 'not committed',
     applied: 'applied',
     unstable: 'not on disk yet',
-    conflict: 'the leader has another entry here',
+    conflict: 'the leader has a different entry here',
     match: 'match',
     next: 'next',
     block: (what: string, from: number, to: number): string => `${what}, ${from} to ${to}`,
@@ -360,14 +360,14 @@ export const english = {
     welcome: 'etcdctl and play commands run here. Try: etcdctl put foo bar, play status, play help',
     interrupt: 'Interrupt',
     clear: 'Clear',
-    fromPage: 'by a click',
+    fromPage: 'from a click',
     running: 'running',
     tabs: 'Terminals',
     open: 'New terminal',
     close: (number: number): string => `Close terminal ${number}`,
     numbered: (number: number): string => `terminal ${number}`,
     split: 'Side by side',
-    more: 'More of the terminal',
+    more: 'More terminal actions',
     save: 'Save the transcript',
     load: 'Play a script…',
     endpoint: 'Which member etcdctl talks to',
@@ -375,9 +375,9 @@ export const english = {
     allMembers: 'all members',
     silent: (member: string): string => `${member} is not answering: requests to it will time out.`,
     talkTo: (member: string): string => `Talk to ${member}`,
-    searching: (text: string): string => `(search in history) ${text}`,
-    keyBar: 'Keys of the terminal',
-    keys: { tab: 'Complete (Tab)', interrupt: 'Interrupt (Ctrl-C)', up: 'Earlier line', down: 'Later line', left: 'Left', right: 'Right' },
+    searching: (text: string): string => `(history search) ${text}`,
+    keyBar: 'Terminal keys',
+    keys: { tab: 'Complete (Tab)', interrupt: 'Interrupt (Ctrl-C)', up: 'Previous line', down: 'Next line', left: 'Left', right: 'Right' },
     voice: 'What the terminal prints',
     manyLines: (count: number, last: string): string => `${count} more lines, the last: ${last}`,
   },
@@ -392,7 +392,7 @@ export const english = {
         case 'stored-run-broken':
           return `The stored run cannot be read: ${notice.detail}`;
         case 'bad-link':
-          return `The link holds no run that can be played: ${notice.detail}`;
+          return `The link does not contain a playable run: ${notice.detail}`;
         case 'other-engine':
           if (notice.isWhole) return OLDER['goes-on'];
           return `This link was made by version ${notice.made} of the engine, and this page has version ${notice.present}: its commands are played, but the run may come out differently.`;
@@ -405,7 +405,7 @@ export const english = {
         case 'older-past':
           return notice.isLost
             ? `An earlier version of this page played the run up to ${instantText(notice.since)} s, and this one would play it differently: that is now the earliest moment that you can go back to.`
-            : `An earlier version of this page played the run up to ${instantText(notice.since)} s. Whether this one can show what came before is being checked: try again in a moment.`;
+            : `An earlier version of this page played the run up to ${instantText(notice.since)} s. Still checking whether this one can show what came before: try again in a moment.`;
         case 'branched':
           return notice.pending === 0
             ? `You changed the past, so this is a new branch. The run as it was is kept as branch ${notice.left}.`
@@ -414,12 +414,12 @@ export const english = {
           return `${englishControls.undone(notice.line)} The run with it is kept as branch ${notice.left}.`;
         case 'replaced':
           return notice.back
-            ? 'The earlier cluster is back as you left it; time stands still.'
-            : 'This cluster took the place of the one you had. Undo brings that back too.';
+            ? 'The earlier cluster is back as you left it; time is paused.'
+            : 'This cluster replaced the one you had. Undo brings that back too.';
         case 'clients-wait':
           return 'Programs on this machine are waiting for this cluster to answer. Let time run in the present.';
         case 'engine-failed':
-          return `${notice.member ?? 'The engine'} stopped at a failed check: ${notice.detail}`;
+          return `${notice.member ?? 'The engine'} stopped on a failed check: ${notice.detail}`;
       }
     },
     startOver: 'Start over',
@@ -445,7 +445,7 @@ export const english = {
     deleteExplained: 'The cluster and the settings that this page keeps in your browser.',
     deleteConfirm: 'Really delete?',
     close: 'Close',
-    storage: { browser: 'Nobody else can read them.', memory: 'The present cluster is in memory only.' },
+    storage: { browser: 'Nobody else can read them.', memory: 'The current cluster is in memory only.' },
   },
 };
 

@@ -181,7 +181,7 @@ describe('sentences', () => {
       text: 'won term 3 with 2 of 3 votes',
       rule: 'Raft §5.2',
     });
-    expect(english.fact(item(FACTS['vote-refused'])).text).toBe('refused its vote to etcd-2: it already voted for etcd-3 in this term');
+    expect(english.fact(item(FACTS['vote-refused'])).text).toBe('refused to vote for etcd-2: it already voted for etcd-3 in this term');
     expect(english.fact(item(FACTS.committed)).text).toBe('committed up to 5: etcd-1 and etcd-2 have it, a majority');
     expect(english.fact(item(FACTS['election-timeout'])).text).toContain('13 ticks, about 1.31 s');
   });

@@ -30,7 +30,7 @@ describe('an incident', () => {
     const scenario = playableScenario(incident, englishIncident.notes);
     const text = scenario.type === 'ok' ? scenario.text : englishIncident.noScenario(scenario.reason);
     expect(text).toContain('# etcd-1 is ');
-    expect(text).toContain('add 5 for those of the logs');
+    expect(text).toContain('add 5 to get the terms in the logs');
     expect(text).toMatch(/play kill etcd-\d\n/);
     expect(playedFailure(text)).toBe(undefined);
     // The expectations hold the run: another leader would fail.
@@ -39,7 +39,7 @@ describe('an incident', () => {
 
   it('is explained in both languages', () => {
     expect(explain(incident, englishIncident).join('\n')).toMatch(
-      /db-1 leads in term 8\.\n {2}Likely: The process of b2 ended without logging a shutdown/,
+      /db-1 leads in term 8\.\n {2}Likely: b2’s process ended without logging a shutdown/,
     );
     expect(explain(incident, chineseIncident).join('\n')).toMatch(/db-1 在任期 8 担任领导者。\n {2}可能的原因：b2 的进程突然结束/);
   });

@@ -38,8 +38,8 @@ describe('what the page knows of faults', () => {
       .take()
       .flatMap((item) => (['disk-changed', 'clock-changed', 'crash-armed'].includes(item.fact.type) ? [englishFact(item)] : []));
     expect(told.map(({ actor, text }) => `${actor} ${text}`)).toEqual([
-      'the disk of etcd-2 needs 2 ms–80 ms, sometimes far longer, to flush its log; is full; will keep 4 bytes of an unflushed write when the power goes; has a flipped bit: the checksum will show it at the next start',
-      'the clock of etcd-3 runs at 1.5× speed; jumps ahead by 1 s',
+      'etcd-2’s disk needs 2 ms–80 ms, sometimes far longer, to flush its log; is full; will keep 4 bytes of an unflushed write when the power goes; has a flipped bit: the checksum will show it at the next start',
+      'etcd-3’s clock runs at 1.5× speed; jumps ahead by 1 s',
       'etcd-1 will be killed at defragBeforeCopy, and lose power',
     ]);
   });

@@ -36,7 +36,7 @@ describe('an answer', () => {
     expect(possibleState(utf8('a: 1 1 3 2 2\nb: 1\nc: 1\n'))).toEqual({
       problem: undefined,
       lines: [
-        'Entry 4 of a is of term 2 and follows one of a later term: terms never fall within a log.',
+        'Entry 4 of a is from term 2 and follows one from a later term: terms never decrease within a log.',
         'The smallest part that is already impossible:',
         '  a: 1 1 3 2',
         'impossible: terms-never-fall',

@@ -47,8 +47,8 @@ const MESSAGES: Readonly<Record<string, string>> = {
 /** Why an append did not fit, by whether the entry before it is missing. */
 const NO_MATCH: Readonly<Record<string, string>> = {
   true: 'it has no such entry',
-  false: 'it has another entry there',
-  undefined: 'it has no such entry, or another',
+  false: 'it has a different entry there',
+  undefined: 'that entry is missing or different',
 };
 
 const messageName = (kind: string): string => MESSAGES[kind] ?? `a message (${kind})`;
@@ -56,7 +56,7 @@ const messageName = (kind: string): string => MESSAGES[kind] ?? `a message (${ki
 function steppedDown(fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> {
   switch (fact.reason) {
     case 'quorum-lost':
-      return { text: 'stepped down: for a whole election timeout it has not heard from a majority', rule: RULE.checkQuorum };
+      return { text: 'stepped down: it has not heard from a majority for a whole election timeout', rule: RULE.checkQuorum };
     case 'higher-term':
       return {
         text: `stepped down: ${fact.byMember ?? 'another member'} is in a newer term${fact.newTerm === undefined ? '' : `, ${fact.newTerm}`}`,
@@ -68,10 +68,10 @@ function steppedDown(fact: FactOf<'stepped-down'>): Omit<FactSentence, 'actor'> 
 }
 
 function voteRefused(fact: FactOf<'vote-refused'>): Omit<FactSentence, 'actor'> {
-  const refused = fact.pre ? `would not vote for ${fact.to}` : `refused its vote to ${fact.to}`;
+  const refused = fact.pre ? `would not vote for ${fact.to}` : `refused to vote for ${fact.to}`;
   switch (fact.reason) {
     case 'already-voted':
-      return { text: `${refused}: it already voted for ${fact.votedFor ?? 'another'} in this term`, rule: RULE.election };
+      return { text: `${refused}: it already voted for ${fact.votedFor ?? 'another member'} in this term`, rule: RULE.election };
     case 'log-behind':
       return { text: `${refused}: its own log is more up to date`, rule: RULE.upToDate };
     case 'lease':
@@ -89,7 +89,7 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'election-timeout':
       return {
         actor,
-        text: `heard from no leader for ${fact.ticks} ticks, about ${durationText(fact.afterMicros)} by its clock (drawn at random${fact.skipped ? '; etcd shortens the first wait after a start' : ''}): its election timer fired`,
+        text: `did not hear from a leader for ${fact.ticks} ticks, about ${durationText(fact.afterMicros)} by its clock (drawn at random${fact.skipped ? '; etcd shortens the first wait after a start' : ''}): its election timer fired`,
         rule: RULE.election,
       };
     case 'became-follower':
@@ -99,15 +99,23 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'became-pre-candidate':
       return { actor, text: 'asks whether it could win an election, before it raises its term', rule: RULE.preVote };
     case 'became-candidate':
-      return { actor, text: `started term ${item.term ?? '?'}, voted for itself and asks the others for their votes`, rule: RULE.election };
+      return {
+        actor,
+        text: `started term ${item.term ?? '?'}, voted for itself and asked the others for their votes`,
+        rule: RULE.election,
+      };
     case 'became-leader':
       return { actor, text: `won term ${item.term ?? '?'} with ${fact.votes} of ${fact.voters} votes`, rule: RULE.election };
     case 'stepped-down':
       return { actor, ...steppedDown(fact) };
     case 'vote-granted':
       return fact.pre
-        ? { actor, text: `would vote for ${fact.to}: it hears no leader, and that log is at least as up to date`, rule: RULE.preVote }
-        : { actor, text: `voted for ${fact.to}: that log is at least as up to date as its own`, rule: RULE.upToDate };
+        ? {
+            actor,
+            text: `would vote for ${fact.to}: it is not hearing from a leader, and the candidate’s log is at least as up to date`,
+            rule: RULE.preVote,
+          }
+        : { actor, text: `voted for ${fact.to}: the candidate’s log is at least as up to date as its own`, rule: RULE.upToDate };
     case 'vote-refused':
       return { actor, ...voteRefused(fact) };
     case 'appended':
@@ -123,13 +131,13 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'append-refused':
       return {
         actor,
-        text: `could not add to ${fact.from}'s log after ${fact.index}: ${NO_MATCH[String(fact.missing)] ?? ''}; ${fact.from} proposes to go on after ${fact.hint}`,
+        text: `could not append to ${fact.from}’s log after ${fact.index}: ${NO_MATCH[String(fact.missing)] ?? ''}; ${fact.from} suggests retrying after ${fact.hint}`,
         rule: RULE.replication,
       };
     case 'truncated':
       return {
         actor,
-        text: `removed its entries from ${fact.from} on: they were of term ${fact.existingTerm}, the leader has term ${fact.newTerm} there`,
+        text: `removed its entries from ${fact.from} on: they were from term ${fact.existingTerm}, the leader has term ${fact.newTerm} there`,
         rule: RULE.replication,
       };
     case 'committed':
@@ -146,13 +154,13 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'saved':
       return { actor, text: `flushed ${fact.bytes} bytes to its write-ahead log, up to entry ${fact.lastIndex}`, rule: RULE.persistence };
     case 'forwarded':
-      return { actor, text: `does not lead, so it passed ${fact.label} on to ${fact.to}`, rule: RULE.clients };
+      return { actor, text: `is not the leader, so it forwarded ${fact.label} to ${fact.to}`, rule: RULE.clients };
     case 'request':
       return { actor: fact.client, text: `sent ${fact.label}${item.member === undefined ? '' : ` to ${item.member}`}` };
     case 'answered':
       return fact.ok
         ? { actor, text: `answered ${fact.client}: ${fact.label} is done${fact.revision > 0 ? `, revision ${fact.revision}` : ''}` }
-        : { actor, text: `could not do ${fact.label} for ${fact.client}: ${fact.error}` };
+        : { actor, text: `could not complete ${fact.label} for ${fact.client}: ${fact.error}` };
     case 'watch-created':
       return {
         actor,
@@ -168,11 +176,11 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'snapshot-sent':
       return {
         actor,
-        text: `sent ${fact.to} a snapshot up to ${fact.index}: the entries it needs are compacted away`,
+        text: `sent ${fact.to} a snapshot up to ${fact.index}: the entries it needs have been compacted`,
         rule: RULE.compaction,
       };
     case 'snapshot-applied':
-      return { actor, text: `replaced its state by a snapshot up to entry ${fact.index}`, rule: RULE.compaction };
+      return { actor, text: `replaced its state with a snapshot up to entry ${fact.index}`, rule: RULE.compaction };
     case 'log-compacted':
       return { actor, text: `dropped its log up to entry ${fact.index}: a snapshot holds it`, rule: RULE.compaction };
     case 'recovered':
@@ -189,9 +197,9 @@ export function englishFact(item: FeedItem): FactSentence {
         text: fact.powerLoss ? 'lost power: what was not flushed is gone' : 'was killed: its memory is gone, its disk stays',
       };
     case 'frozen':
-      return { actor, text: 'was frozen: it stands still and does not notice' };
+      return { actor, text: 'was frozen: it is paused and does not know it' };
     case 'thawed':
-      return { actor, text: 'was thawed: it goes on where it stopped' };
+      return { actor, text: 'was thawed: it continues where it left off' };
     case 'wiped':
       return { actor, text: 'lost its disk' };
     case 'crashed':
@@ -205,7 +213,7 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'link-changed':
       return englishFault(fact, actor);
     case 'stopped':
-      return { actor, text: `ended: ${fact.reason}` };
+      return { actor, text: `exited: ${fact.reason}` };
     case 'partitioned':
       return { actor: 'the network', text: `is cut: ${fact.sides.map((side) => englishList(side)).join(' | ')}` };
     case 'healed':

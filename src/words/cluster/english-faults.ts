@@ -24,13 +24,13 @@ export type FaultFact = Extract<
 /** What a crash point is, for the points that a learner meets first. */
 const POINTS: Readonly<Record<string, string>> = {
   raftBeforeSave: 'just before it writes entries to its log',
-  walBeforeSync: 'when it has written its log and not flushed it',
-  walAfterSync: 'when its log is flushed',
-  raftAfterSave: 'when it has saved entries and told nobody',
+  walBeforeSync: 'after writing its log but before flushing it',
+  walAfterSync: 'just after flushing its log',
+  raftAfterSave: 'after saving entries but before telling anyone',
   raftBeforeLeaderSend: 'just before it sends entries to its followers',
   raftBeforeFollowerSend: 'just before it answers its leader',
   playBeforeApply: 'just before it applies committed entries',
-  playAfterApply: 'when it has applied entries and answered nobody',
+  playAfterApply: 'after applying entries but before answering anyone',
 };
 
 const point = (name: string): string => (POINTS[name] === undefined ? `at ${name}` : `${POINTS[name]} (${name})`);
@@ -51,7 +51,7 @@ function diskPhrase({ name, value, text }: FaultSetting): string {
     case 'corrupt':
       return 'has a flipped bit: the checksum will show it at the next start';
     case 'corruptFile':
-      return `the bit lies in ${value === 'snap' ? 'the newest snapshot, if there is one' : value === 'wal' ? 'the newest segment of the log' : value}`;
+      return `the bit is in ${value === 'snap' ? 'the newest snapshot, if there is one' : value === 'wal' ? 'the newest segment of the log' : value}`;
     default:
       return `${name} ${text}`;
   }
@@ -108,11 +108,11 @@ export function englishFault(fact: FaultFact, actor: string): FactSentence {
         rule: RULE.persistence,
       };
     case 'crashed':
-      return { actor, text: `crashed: ${fact.reason}${isCorrupt(fact.reason) ? `. Stored data changed, so ${RECOVERY}` : ''}` };
+      return { actor, text: `crashed: ${fact.reason}${isCorrupt(fact.reason) ? `. Its stored data is corrupt, so ${RECOVERY}` : ''}` };
     case 'disk-changed':
-      return { actor: `the disk of ${actor}`, text: phrases(fact.setting, diskPhrase) };
+      return { actor: `${actor}’s disk`, text: phrases(fact.setting, diskPhrase) };
     case 'clock-changed':
-      return { actor: `the clock of ${actor}`, text: phrases(fact.setting, clockPhrase) };
+      return { actor: `${actor}’s clock`, text: phrases(fact.setting, clockPhrase) };
     case 'timer-set':
       return { actor, text: `restarted its election timer: it fires after ${fact.ticks} ticks`, rule: RULE.election };
     case 'client-changed':

@@ -14,14 +14,14 @@ const GROUPS: Readonly<Record<SafetyGroup, string>> = {
   stores: 'Stores',
 };
 
-const OUTCOMES: Readonly<Record<RequestOutcome, string>> = { waiting: 'waits', done: 'done', failed: 'failed', 'given-up': 'given up' };
+const OUTCOMES: Readonly<Record<RequestOutcome, string>> = { waiting: 'waiting', done: 'done', failed: 'failed', 'given-up': 'given up' };
 
 function stage({ kind, lane, origin }: LifeStage): string {
   switch (kind) {
     case 'call':
       return `request to ${lane}`;
     case 'forward':
-      return `passed on to ${lane}`;
+      return `forwarded to ${lane}`;
     case 'append':
       return `${lane} appends`;
     case 'save':
@@ -33,7 +33,7 @@ function stage({ kind, lane, origin }: LifeStage): string {
     case 'commit':
       return `${lane} commits`;
     case 'tell':
-      return `commit told to ${lane}`;
+      return `commit sent to ${lane}`;
     case 'apply':
       return `${lane} applies`;
     case 'read-index':
@@ -50,7 +50,7 @@ const FIELDS: Readonly<Record<string, string>> = {
   from: 'sender',
   to: 'receiver',
   term: 'term of the sender',
-  logTerm: 'term of the entry before, or of the last one',
+  logTerm: 'term of the preceding entry, or of the last one',
   index: 'entry that it refers to',
   entries: 'entries that it carries',
   commit: 'committed, as far as the sender knows',
@@ -113,7 +113,7 @@ export const englishInspect = {
     timerText: (elapsed: number, timeout: number, tick: number): string => `${elapsed} of ${timeout} ticks of ${durationText(tick)}`,
     voters: 'Voters',
     learners: 'Learners',
-    transferee: 'Hands over to',
+    transferee: 'Handing over to',
     queues: 'Waiting',
     queuesText: (proposals: number, reads: number, unapplied: number): string =>
       `${proposals} for an entry to commit, ${reads} for a read index, ${unapplied} to be applied`,
@@ -138,10 +138,10 @@ export const englishInspect = {
     file: 'File',
     size: 'Size',
     files: 'Files',
-    log: 'Log of its process',
-    level: 'From level',
+    log: 'Process log',
+    level: 'Minimum level',
     levels: { debug: 'debug', info: 'info', warn: 'warning', error: 'error', fatal: 'fatal' } satisfies Record<LogLevelName, string>,
-    search: 'Search in the log',
+    search: 'Search the log',
     noLines: 'No lines match.',
     metrics: 'Metrics',
     allMetrics: 'All of /metrics',
@@ -162,7 +162,7 @@ export const englishInspect = {
     shows: 'The evidence',
     history: 'What clients asked for, and when it took effect',
     explained: '| when it took effect, in revision order · open on the right: outcome unknown',
-    noHistory: 'No client has asked anything yet. Send a request to see it here.',
+    noHistory: 'No client has sent a request yet. Send one to see it here.',
     operation: ({ text, outcome, revision, member }: ClientOperation): string =>
       `${text}${member === undefined ? '' : ` at ${member}`}: ${{ open: 'not answered yet', ok: revision > 0 ? `revision ${revision}` : 'done', failed: 'failed', unknown: 'may or may not have happened' }[outcome]}`,
     interval: (from: number, to: number | undefined): string =>

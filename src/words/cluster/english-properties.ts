@@ -30,7 +30,7 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>>
   },
   'state-machine-safety': {
     name: 'State machine safety',
-    meaning: 'No two members apply different entries at one index.',
+    meaning: 'No two members apply different entries at the same index.',
     source: `${RAFT}, §5.4.3`,
   },
   'monotone-term': {
@@ -39,8 +39,8 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>>
     source: 'Raft, figure 2, §5.1',
   },
   'monotone-vote': {
-    name: 'One vote in a term',
-    meaning: 'A member votes for at most one candidate in a term.',
+    name: 'One vote per term',
+    meaning: 'A member votes for at most one candidate per term.',
     source: 'Raft §5.2',
   },
   'monotone-commit': {
@@ -50,12 +50,12 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>>
   },
   'durable-before-sent': {
     name: 'On disk before it is sent',
-    meaning: 'A vote or an acknowledgement leaves a member only after the flush of what it promises.',
+    meaning: 'A member sends a vote or an acknowledgement only after flushing what it promises.',
     source: 'Raft, figure 2',
   },
   linearizability: {
     name: 'Linearizability',
-    meaning: 'Every request seems to happen at one instant between its beginning and its answer, and all see that order.',
+    meaning: 'Every request seems to happen at one instant between its start and its answer, and all clients see that order.',
     source: 'Raft §8; Herlihy and Wing',
   },
   'serializable-read': {
@@ -70,7 +70,7 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>>
   },
   'monotone-revision': {
     name: 'Revisions only grow',
-    meaning: 'A client that saw a revision is never answered from an older one by a linearizable request.',
+    meaning: 'Once a client has seen a revision, its linearizable requests are never answered from an older one.',
     source: 'etcd, KV API guarantees',
   },
   'lease-floor': {
@@ -78,9 +78,9 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>>
     meaning: 'A lease never expires before its time to live is over.',
     source: 'etcd, lease API',
   },
-  'v2-order': { name: 'Order of v2', meaning: 'The indices of the v2 store only grow, for every client.', source: 'etcd v2 API' },
+  'v2-order': { name: 'v2 ordering', meaning: 'The indices of the v2 store only grow, for every client.', source: 'etcd v2 API' },
   'watch-filter': {
-    name: 'Watch: only what was asked',
+    name: 'Watch: only its own keys',
     meaning: 'A watch only gets changes to keys in its range.',
     source: 'etcd, watch API guarantees',
   },
@@ -89,19 +89,23 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>>
     meaning: 'Events come in the order of their revisions.',
     source: 'etcd, watch API guarantees',
   },
-  'watch-unique': { name: 'Watch: once', meaning: 'A watch never gets the same event twice.', source: 'etcd, watch API guarantees' },
+  'watch-unique': {
+    name: 'Watch: no duplicates',
+    meaning: 'A watch never gets the same event twice.',
+    source: 'etcd, watch API guarantees',
+  },
   'watch-atomic': {
     name: 'Watch: whole revisions',
     meaning: 'All events of one revision arrive together.',
     source: 'etcd, watch API guarantees',
   },
   'watch-bookmarkable': {
-    name: 'Watch: progress is true',
+    name: 'Watch: accurate progress',
     meaning: 'After a progress notice, no event from an older revision arrives.',
     source: 'etcd, watch API guarantees',
   },
   'watch-resumable': {
-    name: 'Watch: it can go on',
+    name: 'Watch: resumable',
     meaning: 'A watch that starts at a revision that is not compacted gets everything since.',
     source: 'etcd, watch API guarantees',
   },
@@ -111,7 +115,7 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>>
     source: 'etcd, watch API guarantees',
   },
   'watch-prev-kv': {
-    name: 'Watch: the value before',
+    name: 'Watch: previous value',
     meaning: 'The previous value in an event is the one that was really there.',
     source: 'etcd, watch API guarantees',
   },
@@ -121,7 +125,7 @@ export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>>
     source: 'etcd, watch API guarantees',
   },
   'hash-kv': {
-    name: 'Same applied, same store',
+    name: 'Same entries, same store',
     meaning: 'Members that have applied the same entries have the same hash of their keys.',
     source: 'etcd, HashKV',
   },

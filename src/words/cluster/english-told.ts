@@ -17,11 +17,11 @@ const client = (name: string): string => (isVisitor(name) ? 'you' : name);
 function refusal({ reason, votedFor, leader }: FactOf<'vote-refused'>): string {
   switch (reason) {
     case 'already-voted':
-      return `it has voted for ${votedFor ?? 'another'} in this term`;
+      return `it has voted for ${votedFor ?? 'another member'} in this term`;
     case 'log-behind':
       return 'its own log is newer';
     case 'lease':
-      return `it still hears ${leader ?? 'a leader'}`;
+      return `it still hears from ${leader ?? 'a leader'}`;
     case 'lower-term':
       return 'that term is over';
   }
@@ -42,7 +42,7 @@ function resignation({ reason, byMember }: FactOf<'stepped-down'>): string {
 function raftStep(who: string, term: number | undefined, fact: FeedFact): string | undefined {
   switch (fact.type) {
     case 'election-timeout':
-      return `${who} has heard no leader for too long.`;
+      return `${who} has not heard from a leader for too long.`;
     case 'became-pre-candidate':
       return `${who} asks the others whether they would vote for it.`;
     case 'became-candidate':
@@ -80,9 +80,9 @@ function logStep(who: string, fact: FeedFact): string | undefined {
     case 'applied':
       return `${who} applies entry ${fact.index}${about(fact.label)}.`;
     case 'truncated':
-      return `${who} removes its entries from ${fact.from} on: the leader has others there.`;
+      return `${who} removes its entries from ${fact.from} on: the leader has different ones there.`;
     case 'append-refused':
-      return `${fact.from} cannot add what ${who} sent: its log has a gap or differs before it.`;
+      return `${fact.from} cannot append what ${who} sent: the entry before it is missing or different.`;
     default:
       return undefined;
   }
@@ -92,15 +92,15 @@ function logStep(who: string, fact: FeedFact): string | undefined {
 function clientStep(who: string, member: string | undefined, fact: FeedFact): string | undefined {
   switch (fact.type) {
     case 'request':
-      return `${isVisitor(fact.client) ? 'Your request' : `A request of ${fact.client}`} reaches ${member ?? 'the cluster'}${about(fact.label)}.`;
+      return `${isVisitor(fact.client) ? 'Your request' : `A request from ${fact.client}`} reaches ${member ?? 'the cluster'}${about(fact.label)}.`;
     case 'forwarded':
-      return `${who} does not lead, so it passes the request on to ${fact.to}.`;
+      return `${who} is not the leader, so it forwards the request to ${fact.to}.`;
     case 'answered':
       return fact.ok
         ? `${who} answers ${client(fact.client)}: done${fact.label === '' ? '' : ` (${fact.label})`}.`
         : `${who} answers ${client(fact.client)} with an error: ${fact.error}.`;
     case 'watch-fired':
-      return `${who} tells ${client(fact.client)} of ${fact.events === 1 ? 'a change' : `${fact.events} changes`}, revision ${fact.revision}.`;
+      return `${who} notifies ${client(fact.client)} of ${fact.events === 1 ? 'a change' : `${fact.events} changes`}, revision ${fact.revision}.`;
     default:
       return undefined;
   }

@@ -31,7 +31,7 @@ const KINDS: Readonly<Record<Kind, string>> = {
   snapshot: 'snapshot',
   'timeout-now': 'order to campaign now',
   forward: 'forwarded proposal',
-  'read-index': 'read-index question',
+  'read-index': 'read-index request',
   'read-index-answer': 'read-index answer',
   call: 'request',
   reply: 'answer',
@@ -48,13 +48,13 @@ function silent(member: string, to: string, reason: SilenceReason): string {
     case 'frozen':
       return `${member} ${DOWN[reason]}`;
     case 'cut':
-      return `The way from ${member} to ${to} is cut`;
+      return `The link from ${member} to ${to} is cut`;
     case 'lost':
-      return `What ${member} sent ${to} last was lost on the way`;
+      return `The last message from ${member} to ${to} was lost`;
     case 'missed':
-      return `${to} was down when ${member} sent to it last`;
+      return `${to} was down when ${member} last sent it a message`;
     case 'not-leading':
-      return `${member} does not lead any more`;
+      return `${member} is no longer the leader`;
     case 'unknown':
       return `${to} has not heard from ${member}`;
   }
@@ -66,7 +66,7 @@ const NO_BALLOT: Readonly<Record<BallotReason, string>> = {
   frozen: 'it is frozen',
   cut: 'the link between them is cut',
   lost: 'a message between them was lost',
-  missed: 'it was down when the request came',
+  missed: 'it was down when the request arrived',
   'not-asked': 'it has not been asked yet',
   unknown: 'it has not decided yet',
   'on-the-way': 'the request is on its way',
@@ -80,10 +80,10 @@ const MISSING: Readonly<Record<MissingReason, string>> = {
   'on-the-way': 'a message is on its way',
   saving: 'its disk is still writing, and it answers only after the flush',
   snapshot: 'it needs a snapshot first',
-  behind: 'the leader has not got that far with it',
-  unanswered: 'the leader has sent it and waits for the answer',
-  lost: 'the last message about it was lost on the way, and another will follow',
-  missed: 'it was down when the leader sent to it last, and another message will follow',
+  behind: 'the leader has not replicated that far to it yet',
+  unanswered: 'the leader has sent it and is waiting for the answer',
+  lost: 'the last message about it was lost, and another will follow',
+  missed: 'it was down when the leader last sent it a message, and another will follow',
 };
 
 const of = (n: number, word: string, many = `${word}s`): string => (n === 1 ? `1 ${word}` : `${n} ${many}`);
@@ -108,8 +108,8 @@ function question(asked: WhyQuestion): string {
       return entryQuestion(asked);
     case 'request':
       return {
-        waiting: `Why does “${asked.label}” hang?`,
-        done: `Why could “${asked.label}” be answered?`,
+        waiting: `Why is “${asked.label}” hanging?`,
+        done: `Why did “${asked.label}” succeed?`,
         failed: `Why did “${asked.label}” fail?`,
         'given-up': `Why did “${asked.label}” get no answer in time?`,
         streams: `Why is “${asked.label}” still open?`,
@@ -130,11 +130,11 @@ function question(asked: WhyQuestion): string {
         whole: `The link from ${asked.from} to ${asked.to} works normally`,
       }[asked.state];
     case 'client':
-      return `What does ${client(asked.client)} wait for?`;
+      return `What is ${client(asked.client)} waiting for?`;
     case 'key':
       return `Why does ${asked.key} have this value?`;
     case 'lease':
-      return `How long does lease ${asked.lease} live?`;
+      return `How long will lease ${asked.lease} last?`;
     case 'watch':
       return asked.state === 'open' ? `What does the watch on ${asked.label} see?` : `Why did the watch on ${asked.label} end?`;
     case 'term':
@@ -153,9 +153,9 @@ function memberQuestion({ member, state, term, lead }: Extract<WhyQuestion, { re
     case 'candidate':
       return `Why is ${member} a candidate in term ${term}?`;
     case 'pre-candidate':
-      return `Why does ${member} ask whether it could win?`;
+      return `Why is ${member} asking whether it could win?`;
     case 'leaderless':
-      return `Why does ${member} know no leader?`;
+      return `Why does ${member} not know of a leader?`;
     case 'behind':
       return `Why is ${member} behind?`;
     case 'follower':
@@ -187,9 +187,9 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
   const { fact } = item;
   switch (fact.type) {
     case 'election-timeout':
-      return `Why did the election timer of ${who} fire?`;
+      return `Why did ${who}’s election timer fire?`;
     case 'became-pre-candidate':
-      return `Why does ${who} ask whether it could win?`;
+      return `Why is ${who} asking whether it could win?`;
     case 'became-candidate':
       return `Why did ${who} become a candidate in term ${item.term ?? '?'}?`;
     case 'became-leader':
@@ -201,13 +201,13 @@ function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }
     case 'vote-granted':
       return fact.pre ? `Why would ${who} vote for ${fact.to}?` : `Why did ${who} vote for ${fact.to}?`;
     case 'vote-refused':
-      return fact.pre ? `Why would ${who} not vote for ${fact.to}?` : `Why did ${who} refuse its vote to ${fact.to}?`;
+      return fact.pre ? `Why would ${who} not vote for ${fact.to}?` : `Why did ${who} refuse to vote for ${fact.to}?`;
     case 'append-refused':
       return `Why did ${fact.from} refuse an append?`;
     case 'truncated':
       return `Why did ${who} remove entries from ${fact.from} on?`;
     case 'committed':
-      return `Why could ${who} commit entry ${fact.index}?`;
+      return `Why was ${who} able to commit entry ${fact.index}?`;
     case 'snapshot-sent':
       return `Why does ${fact.to} get a snapshot?`;
     case 'watch-cancelled':
@@ -238,7 +238,7 @@ function reason(fact: WhyFact): WhySentence {
     }
     case 'timed-out':
       return {
-        text: `${fact.member} heard from no leader for ${of(fact.ticks, 'tick')}, about ${durationText(fact.micros)} by its clock: that is its election timeout, drawn at random${fact.skipped ? '; etcd shortens the first wait after a start' : ''}.`,
+        text: `${fact.member} did not hear from a leader for ${of(fact.ticks, 'tick')}, about ${durationText(fact.micros)} by its clock: that is its election timeout, drawn at random${fact.skipped ? '; etcd shortens the first wait after a start' : ''}.`,
         rule: RULE.election,
       };
     case 'asked-to-campaign':
@@ -246,7 +246,7 @@ function reason(fact: WhyFact): WhySentence {
         ? { text: `You told ${fact.member} to time out now.` }
         : { text: `The leader handed over to ${fact.member} and told it to campaign at once.`, rule: RULE.transfer };
     case 'last-heard':
-      return { text: `${fact.member} last heard from ${fact.leader} ${durationText(fact.before)} before.` };
+      return { text: `${fact.member} last heard from ${fact.leader} ${durationText(fact.before)} earlier.` };
     case 'never-heard':
       return { text: `${fact.member} had not heard of any leader since it started.` };
     case 'silent':
@@ -263,63 +263,63 @@ function reason(fact: WhyFact): WhySentence {
     case 'no-ballot':
       return { text: `${fact.voter} has not answered ${fact.candidate}: ${NO_BALLOT[fact.reason]}.` };
     case 'majority':
-      return { text: `${fact.have} of ${fact.of} voted for it; ${fact.needed} are a majority.`, rule: RULE.election };
+      return { text: `${fact.have} of ${fact.of} voted for it; a majority is ${fact.needed}.`, rule: RULE.election };
     case 'voted-for':
       return {
-        text: `${fact.voter} had voted for ${fact.voter === fact.votedFor ? 'itself' : fact.votedFor} in term ${fact.term}, and has one vote in a term.`,
+        text: `${fact.voter} had voted for ${fact.voter === fact.votedFor ? 'itself' : fact.votedFor} in term ${fact.term}, and has only one vote per term.`,
         rule: RULE.election,
       };
     case 'compared-logs':
       return {
-        text: `The log of ${fact.voter} ends with entry ${fact.own.index} of term ${fact.own.term}, that of ${fact.candidate} with entry ${fact.theirs.index} of term ${fact.theirs.term}: ${fact.behind ? 'the voter’s is more up to date' : 'the candidate’s is at least as up to date'}.`,
+        text: `${fact.voter}’s log ends with entry ${fact.own.index} of term ${fact.own.term}, ${fact.candidate}’s with entry ${fact.theirs.index} of term ${fact.theirs.term}: ${fact.behind ? 'the voter’s is more up to date' : 'the candidate’s is at least as up to date'}.`,
         rule: RULE.upToDate,
       };
     case 'in-lease':
       return {
         text:
           fact.voter === fact.leader
-            ? `${fact.voter} leads, and had heard from a majority less than an election timeout before.`
-            : `${fact.voter} had heard from ${fact.leader ?? 'a leader'} ${fact.micros === undefined ? '' : `${durationText(fact.micros)} before, `}less than an election timeout${fact.micros === undefined ? ' before by its clock' : ''}: it does not disturb a live leader.`,
+            ? `${fact.voter} leads, and had heard from a majority less than an election timeout earlier.`
+            : `${fact.voter} had heard from ${fact.leader ?? 'a leader'} ${fact.micros === undefined ? '' : `${durationText(fact.micros)} earlier, `}less than an election timeout${fact.micros === undefined ? ' earlier by its clock' : ''}: it does not disturb a live leader.`,
         rule: RULE.checkQuorum,
       };
     case 'older-term':
       return { text: `${fact.from} asked from a term older than ${fact.own}.`, rule: RULE.terms };
     case 'newer-term':
       return {
-        text: `${fact.kind === undefined ? 'A message' : a(KINDS[fact.kind])} from ${fact.from} carried term ${fact.term}; its own was ${fact.own}. Whoever sees a newer term moves on to it.`,
+        text: `${fact.kind === undefined ? 'A message' : a(KINDS[fact.kind])} from ${fact.from} carried term ${fact.term}; its own was ${fact.own}. A member that sees a newer term adopts it.`,
         rule: RULE.terms,
       };
     case 'quorum-check':
       return {
-        text: `In a whole election timeout it heard from ${fact.active.length === 0 ? 'nobody' : `${englishList(fact.active)} only`}. With itself that is ${fact.active.length + 1} of ${fact.of}; a majority is ${fact.needed}.`,
+        text: `In a whole election timeout it heard from ${fact.active.length === 0 ? 'nobody' : `only ${englishList(fact.active)}`}. Counting itself, that is ${fact.active.length + 1} of ${fact.of}; a majority is ${fact.needed}.`,
         rule: RULE.checkQuorum,
       };
     case 'will-step-down':
       return {
-        text: `If that stays so, ${fact.member} will step down at a quorum check in ${durationText(fact.micros)}.`,
+        text: `If nothing changes, ${fact.member} will step down at a quorum check in ${durationText(fact.micros)}.`,
         rule: RULE.checkQuorum,
       };
     case 'claims':
       return {
-        text: `${fact.member} leads term ${fact.term}, but is in touch with ${fact.hears.length === 0 ? 'nobody' : `${englishList(fact.hears)} only`}.`,
+        text: `${fact.member} leads term ${fact.term}, but is in touch with ${fact.hears.length === 0 ? 'nobody' : `only ${englishList(fact.hears)}`}.`,
       };
     case 'follows':
       return { text: `${fact.member} heard from ${fact.leader} as the leader of term ${fact.term}.`, rule: RULE.election };
     case 'holders':
       return {
-        text: `${fact.holders.length === 0 ? `The leader knows of nobody who has entry ${fact.index} on disk` : `As the leader knows, ${englishList(fact.holders)} ${has(fact.holders)} entry ${fact.index} on disk`}: ${fact.holders.length} of ${fact.of}, a majority is ${fact.needed}.`,
+        text: `${fact.holders.length === 0 ? `The leader knows of nobody who has entry ${fact.index} on disk` : `As far as the leader knows, ${englishList(fact.holders)} ${has(fact.holders)} entry ${fact.index} on disk`}: ${fact.holders.length} of ${fact.of}; a majority is ${fact.needed}.`,
         rule: RULE.replication,
       };
     case 'missing-ack':
       return { text: `${fact.voter} has not acknowledged it: ${MISSING[fact.reason]}.` };
     case 'own-term-rule':
       return {
-        text: `A majority holds it, but it is of term ${fact.entryTerm}: a leader of term ${fact.leaderTerm} commits only entries of its own term by counting, and older ones with them.`,
+        text: `A majority holds it, but it is from term ${fact.entryTerm}: a leader of term ${fact.leaderTerm} counts replicas only for entries of its own term; older ones are committed along with those.`,
         rule: RULE.ownTerm,
       };
     case 'covered-by-own-term':
       return {
-        text: `It was committed together with entry ${fact.index}, which is of the leader’s own term ${fact.term}.`,
+        text: `It was committed together with entry ${fact.index}, which is from the leader’s own term ${fact.term}.`,
         rule: RULE.ownTerm,
       };
     case 'other-leader':
@@ -327,12 +327,12 @@ function reason(fact: WhyFact): WhySentence {
       return { text: `${fact.leader} leads term ${fact.term}.`, rule: RULE.terms };
     case 'will-be-replaced':
       return {
-        text: `${fact.leader} ${fact.theirTerm === undefined ? `has no entry ${fact.index}` : `has an entry of term ${fact.theirTerm} at ${fact.index}`}: once they hear each other, its log wins and this entry is replaced.`,
+        text: `${fact.leader} ${fact.theirTerm === undefined ? `has no entry ${fact.index}` : `has an entry of term ${fact.theirTerm} at ${fact.index}`}: once they are in touch, its log wins and this entry is replaced.`,
         rule: RULE.replication,
       };
     case 'not-told':
       return {
-        text: `${fact.leader} has committed up to ${fact.commit}; ${fact.member} learns it with the next message that reaches it.`,
+        text: `${fact.leader} has committed up to ${fact.commit}; ${fact.member} will learn that from the next message that reaches it.`,
         rule: RULE.replication,
       };
     case 'not-applied':
@@ -341,7 +341,7 @@ function reason(fact: WhyFact): WhySentence {
       return {
         text:
           fact.ownTerm === 0
-            ? `${fact.follower} has no entry ${fact.index}, after which ${fact.leader} wanted to append.`
+            ? `${fact.follower} has no entry ${fact.index}, and ${fact.leader} tried to append after it.`
             : `${fact.follower} has an entry of term ${fact.ownTerm} at ${fact.index}, ${fact.leader} has one of term ${fact.leaderTerm}: the logs must agree before it appends.`,
         rule: RULE.replication,
       };
@@ -353,7 +353,7 @@ function reason(fact: WhyFact): WhySentence {
         rule: RULE.replication,
       };
     case 'never-committed':
-      return { text: `The entries from ${fact.index} on were never committed, so nobody was told that they are done.`, rule: RULE.commit };
+      return { text: `The entries from ${fact.index} on were never committed, so nobody was told that they succeeded.`, rule: RULE.commit };
     case 'told-commit':
       return { text: `${fact.leader} told ${fact.member} that everything up to ${fact.index} is committed.`, rule: RULE.replication };
     case 'needs-snapshot':
@@ -363,33 +363,33 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'behind':
       return {
-        text: `The leader’s log ends at ${fact.last}, and it knows ${fact.member} to have it up to ${fact.match}: ${of(fact.by, 'entry', 'entries')} behind.`,
+        text: `The leader’s log ends at ${fact.last}, and it knows that ${fact.member} has it up to ${fact.match}: ${of(fact.by, 'entry', 'entries')} behind.`,
       };
     case 'alive':
       return {
         text:
           fact.down.length === 0
-            ? `All ${fact.of} voters run; an election needs ${fact.needed} of them.`
-            : `${englishList(fact.down)} ${are(fact.down)} not running: ${fact.up.length} of ${fact.of} voters are left, an election needs ${fact.needed}.`,
+            ? `All ${fact.of} voters are running; an election needs ${fact.needed} of them.`
+            : `${englishList(fact.down)} ${are(fact.down)} not running: ${fact.up.length} of ${fact.of} voters are left; an election needs ${fact.needed}.`,
         rule: RULE.election,
       };
     case 'split':
       return {
-        text: `The network is cut. The running voters are split into ${fact.sides.map((side) => (side.length === 0 ? 'nobody' : englishList(side))).join(' | ')}: no side has the ${fact.needed} that a majority takes.`,
+        text: `The network is cut. The running voters are split into ${fact.sides.map((side) => (side.length === 0 ? 'nobody' : englishList(side))).join(' | ')}: no side has the ${fact.needed} needed for a majority.`,
         rule: RULE.election,
       };
     case 'minority-side':
       return {
-        text: `The network is cut, and ${fact.member} is on the smaller side: of ${fact.of} voters ${fact.side.length === 0 ? 'none runs' : `only ${englishList(fact.side)} ${fact.side.length === 1 ? 'runs' : 'run'}`} there, a majority is ${fact.needed}.`,
+        text: `The network is cut, and ${fact.member} is on the smaller side: of ${fact.of} voters ${fact.side.length === 0 ? 'none is running' : `only ${englishList(fact.side)} ${are(fact.side)} running`} there; a majority is ${fact.needed}.`,
         rule: RULE.election,
       };
     case 'split-vote':
       return {
-        text: `${englishList(fact.candidates)} ask for votes in the same term ${fact.term}: the votes may split, and then another timeout decides.`,
+        text: `${englishList(fact.candidates)} are asking for votes in the same term, ${fact.term}: the votes may split, and then another timeout decides.`,
         rule: RULE.election,
       };
     case 'next-timeout':
-      return { text: `The next election timer to fire is that of ${fact.member}, in ${durationText(fact.micros)}.`, rule: RULE.election };
+      return { text: `The next election timer to fire is ${fact.member}’s, in ${durationText(fact.micros)}.`, rule: RULE.election };
     case 'blocked':
       return { text: `The link from ${fact.from} to ${fact.to} is cut.` };
     case 'link-setting':
@@ -401,35 +401,35 @@ function reason(fact: WhyFact): WhySentence {
     case 'inbox-full':
       return { text: `${fact.member} is not reading, and its queue is full.` };
     case 'endpoint-silent':
-      return { text: `${fact.member}, to which it was sent, ${DOWN[fact.reason]}.` };
+      return { text: `It was sent to ${fact.member}, which ${DOWN[fact.reason]}.` };
     case 'held-by-network':
       return { text: `The link between ${client(fact.client)} and ${fact.member} is cut: what was sent waits there.` };
     case 'waits-for-leader':
-      return { text: `${fact.member} knows no leader, so it can propose the request to nobody and lets it wait.`, rule: RULE.clients };
+      return { text: `${fact.member} does not know of a leader, so it has nowhere to send the request and holds it.`, rule: RULE.clients };
     case 'not-serving': {
       const why =
         fact.waitsFor === 'leader'
-          ? 'it must first publish its name and address through the log, and knows no leader that could take them'
+          ? 'it must first publish its name and address through the log, and does not know of a leader to send them to'
           : 'the entry that publishes its name and address is not applied yet';
-      const waiting = fact.held === 0 ? '' : ` ${fact.held === 1 ? 'One request waits' : `${fact.held} requests wait`} there.`;
+      const waiting = fact.held === 0 ? '' : ` ${fact.held === 1 ? 'One request is' : `${fact.held} requests are`} waiting there.`;
       return { text: `${fact.member} is up but does not serve clients yet: ${why}.${waiting}`, rule: RULE.publish };
     }
     case 'forwarded-to':
       return {
-        text: `${fact.member} does not lead, and passed it on to ${fact.leader}${fact.arrived ? '' : ', where it has not arrived'}.`,
+        text: `${fact.member} is not the leader and forwarded it to ${fact.leader}${fact.arrived ? '' : ', where it has not arrived'}.`,
         rule: RULE.clients,
       };
     case 'waits-for-read-index':
       return {
         text:
           fact.leader === undefined
-            ? `A linearizable read needs an index from a leader, and ${fact.member} knows none.`
+            ? `A linearizable read needs an index from a leader, and ${fact.member} does not know of one.`
             : `A linearizable read waits until ${fact.leader} has heard from a majority that it still leads.`,
         rule: RULE.readIndex,
       };
     case 'waits-to-apply':
       return {
-        text: `It needs entry ${fact.index} in the store of ${fact.member}, which has applied up to ${fact.applied}.`,
+        text: `It needs ${fact.member} to apply entry ${fact.index}; so far it has applied up to ${fact.applied}.`,
         rule: RULE.readIndex,
       };
     case 'answer-on-the-way':
@@ -438,10 +438,10 @@ function reason(fact: WhyFact): WhySentence {
       return { text: 'It is a stream: it stays open until somebody ends it.' };
     case 'error':
       return {
-        text: fact.effect === 'unknown' ? `“${fact.text}”: whether it took effect is not known, it may still be done.` : `“${fact.text}”`,
+        text: fact.effect === 'unknown' ? `“${fact.text}”: whether it took effect is not known, and it still might.` : `“${fact.text}”`,
       };
     case 'deadline':
-      return { text: `${Client(fact.client)} waited as long as it was told to, and gave up. Whether it took effect is not known.` };
+      return { text: `${Client(fact.client)} reached its timeout and gave up. Whether it took effect is not known.` };
     case 'watch-from':
       return {
         text:
@@ -456,16 +456,16 @@ function reason(fact: WhyFact): WhySentence {
     case 'server-refused':
       return { text: `etcd refused: “${fact.text}”` };
     case 'crash':
-      return { text: `${fact.member} stopped at: ${fact.reason}` };
+      return { text: `${fact.member} stopped with: ${fact.reason}` };
     case 'restart-helps':
-      return { text: `Its disk is there: started again, ${fact.member} reads it back and catches up.`, rule: RULE.persistence };
+      return { text: `Its disk is still there: once restarted, ${fact.member} reads it back and catches up.`, rule: RULE.persistence };
     case 'key-state':
       return fact.value === undefined
         ? { text: `${fact.member} has no key ${fact.key} now.` }
         : { text: `On ${fact.member} it is “${fact.value}”, written at revision ${fact.revision}, version ${fact.version}.` };
     case 'lease-state':
       return {
-        text: `It was granted for ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '; only the leader counts it down' : `, ${durationText(fact.leftMicros)} are left`}. ${fact.keys.length === 0 ? 'No keys are attached to it.' : `When it ends, ${englishList(fact.keys)} will be deleted.`}`,
+        text: `It was granted for ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '; only the leader counts it down' : `, with ${durationText(fact.leftMicros)} left`}. ${fact.keys.length === 0 ? 'No keys are attached to it.' : `When it ends, ${englishList(fact.keys)} will be deleted.`}`,
       };
     case 'lease-gone':
       return { text: 'This lease no longer exists: it was revoked, or it expired.' };
@@ -478,7 +478,7 @@ export const englishWhy = {
   title: 'Why',
   /** Over the causal chain. */
   chain: 'How it came to this',
-  nothingSelected: 'Choose anything that you see to ask about it: a member, a message, an entry, an event below.',
+  nothingSelected: 'Select anything to ask about it: a member, a message, an entry, or an event below.',
   forgotten: 'It happened too long ago to be kept in memory. Go back on the timeline to see it again.',
   noReasons: 'Nothing more is known about it.',
   letGo: 'Deselect',

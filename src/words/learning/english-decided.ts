@@ -5,7 +5,7 @@ import type { SafetyProperty } from '#view/safety.ts';
 import { instantText, percentText } from '#words/measure.ts';
 
 const LINES: Readonly<Record<DecidedLine, string>> = {
-  recorded: 'with all that was done later',
+  recorded: 'with everything done later',
   untouched: 'without later faults and maintenance',
 };
 
@@ -16,7 +16,7 @@ export const englishDecided = {
       case 'guarantee':
         return `Broken: ${nameOf(asked.property)}`;
       case 'leader':
-        return `${asked.member} won the election of term ${asked.term}`;
+        return `${asked.member} won the election in term ${asked.term}`;
       case 'entry':
         return `Entry ${asked.index} of term ${asked.term} was ${asked.fate === 'kept' ? 'committed' : 'replaced'}`;
       case 'request':
@@ -32,13 +32,14 @@ export const englishDecided = {
   byChance: (at: number): string => `At ${instantText(at)} s, by chance:`,
   /** What chance decides. */
   drawn: 'Chance decides latencies, losses, and the election timeout that a member draws when it becomes a follower.',
-  likely: (from: number, to: number): string => `Before it ${percentText(from)} of the replays end this way, after it ${percentText(to)}.`,
+  likely: (from: number, to: number): string =>
+    `Before it, ${percentText(from)} of the replays end this way; after it, ${percentText(to)}.`,
   before: 'Go to just before',
-  beginning: (at: number): string => `Already at ${instantText(at)} s nearly every replay ended this way.`,
+  beginning: (at: number): string => `As early as ${instantText(at)} s, nearly every replay ended this way.`,
   gradually: 'Not at one instant: it became likely little by little.',
   absent: 'This cannot be answered: that part of the run is no longer in memory.',
-  failed: (detail: string): string => `The run could not be played again: ${detail}`,
+  failed: (detail: string): string => `The run could not be replayed: ${detail}`,
   lines: LINES,
-  replays: (count: number): string => `${count} replays. Over the tape: how many of them end this way, from each instant`,
+  replays: (count: number): string => `${count} replays. Above the timeline: how many end this way, starting from each instant`,
   columns: { at: 'Instant', share: 'Replays that end this way' },
 };

@@ -16,7 +16,7 @@ export const englishGlossary: Glossary = {
   candidate: { name: 'candidate', means: 'A member that asks the others for their votes.', found: String.raw`\bcandidates?\b` },
   'pre-candidate': {
     name: 'pre-candidate',
-    means: 'A member that first asks whether it could win, so that it does not disturb a leader that the others still hear.',
+    means: 'A member that first asks whether it could win, so that it does not disturb a leader that the others still hear from.',
     found: String.raw`\bpre-(?:candidates?|votes?)\b`,
   },
   quorum: {
@@ -27,7 +27,7 @@ export const englishGlossary: Glossary = {
   },
   log: {
     name: 'log',
-    means: 'The list of all changes in their order; each member has a copy on its disk, and each change in it is an entry.',
+    means: 'The list of all changes, in order; each member has a copy on its disk, and each change in it is an entry.',
     found: String.raw`\blogs?\b`,
   },
   committed: {
@@ -42,12 +42,12 @@ export const englishGlossary: Glossary = {
   },
   heartbeat: {
     name: 'heartbeat',
-    means: 'A short message by which the leader says that it is still there; without any for a while, somebody asks for votes.',
+    means: 'A short message from the leader to say that it is still there; if none comes for a while, somebody asks for votes.',
     found: String.raw`\bheartbeats?\b`,
   },
   match: {
     name: 'match (●)',
-    means: 'The last entry that the leader knows this member to have on disk.',
+    means: 'The last entry that the leader knows is on this member’s disk.',
     found: String.raw`● match`,
   },
   next: { name: 'next (▸)', means: 'The entry that the leader will send this member next.', found: String.raw`▸ next` },
@@ -58,12 +58,12 @@ export const englishGlossary: Glossary = {
   },
   publish: {
     name: 'publish',
-    means: 'An entry by which a member that has started tells all others its name and where clients reach it.',
+    means: 'An entry that a member writes after starting, to tell the others its name and where clients can reach it.',
     found: String.raw`\bpublish(?:es)?\b`,
   },
   empty: {
     name: '∅',
-    means: 'An empty entry: a new leader writes one first, because with it everything before it is committed too.',
+    means: 'An empty entry: a new leader writes one first, because committing it also commits everything before it.',
     found: '∅',
   },
   snapshot: {
@@ -73,7 +73,7 @@ export const englishGlossary: Glossary = {
   },
   revision: {
     name: 'revision',
-    means: 'A number that rises with each change of the data; you can read the data as it was at an earlier one.',
+    means: 'A number that rises with each change to the data; you can read the data as it was at an earlier one.',
     found: String.raw`\brevisions?\b`,
   },
   lease: {
@@ -83,7 +83,7 @@ export const englishGlossary: Glossary = {
   },
   watch: {
     name: 'watch',
-    means: 'A request that stays open: the client is told of every change of a key, in order.',
+    means: 'A request that stays open: the client is told about every change to a key, in order.',
     found: String.raw`\b(?:your|a|the) watch\b`,
   },
 };

@@ -8,7 +8,7 @@ import type { Rule } from '#possible/rules.ts';
 const EXAMPLES: Readonly<Record<ExampleName, string>> = {
   'figure-7': 'Logs when a new leader is elected (figure 7 of the paper)',
   'figure-8': 'An old entry on a majority (figure 8)',
-  'terms-fall': 'A log whose terms fall',
+  'terms-fall': 'A log whose terms decrease',
   'two-leaders': 'Two leaders at once',
   'lost-commit': 'A committed entry that the new leader lacks',
 };
@@ -16,7 +16,7 @@ const EXAMPLES: Readonly<Record<ExampleName, string>> = {
 /** What each rule says, wherever it is broken. */
 const RULES: Readonly<Record<Rule, string>> = {
   'no-holes': 'A log has no holes.',
-  'terms-never-fall': 'Terms never fall within a log.',
+  'terms-never-fall': 'Terms never decrease within a log.',
   'one-past': 'Logs that share an entry agree on everything before it.',
   'one-leader': 'A term has one leader at most.',
   'own-term': 'A member’s own term is never behind its log, and a leader is in the term that it leads.',
@@ -31,7 +31,7 @@ const entries = (from: number, to: number): string => (from === to ? `entry ${fr
 export const englishPossible = {
   title: 'Can this happen?',
   about:
-    'Draw the logs of a cluster: each number is the term of an entry. Say who leads, in which term a member is, who is dead. The answer is a run that leads there, or the rule that forbids it.',
+    'Draw the logs of a cluster: each number is the term of an entry. Say who leads, which term each member is in, and who is dead. The answer is a run that leads there, or the rule that forbids it.',
   keys: 'Keys on an entry: digits set its term, + and − change it, c: committed up to here, Delete removes it, arrows move.',
   ask: 'Can this happen?',
   present: 'Draw the running cluster',
@@ -40,8 +40,8 @@ export const englishPossible = {
   addMember: 'Add a member',
   removeMember: (name: string): string => `Remove ${name}`,
   addEntry: (name: string): string => `Add an entry to ${name}`,
-  role: (name: string): string => `What ${name} is`,
-  anyRole: 'leads or not',
+  role: (name: string): string => `Role of ${name}`,
+  anyRole: 'any role',
   inTerm: (term: number): string => `in term ${term}`,
   dead: 'dead',
   isDead: (name: string): string => `${name} is dead`,
@@ -59,7 +59,7 @@ export const englishPossible = {
   fromCluster: (leftOut: number, lower: number): string =>
     [
       leftOut === 0 ? '' : `The first ${leftOut} entries, which all members share, are left out.`,
-      lower === 0 ? '' : `Terms are lower by ${lower} than in the cluster.`,
+      lower === 0 ? '' : `Terms are ${lower} lower than in the cluster.`,
     ]
       .filter(Boolean)
       .join(' '),
@@ -69,7 +69,7 @@ export const englishPossible = {
   possible: 'Yes. This run leads there:',
   impossible: 'No.',
   notFound: (steps: number): string =>
-    `Neither a run that leads there nor a proof that there is none was found in ${steps} steps. That does not mean that it is impossible.`,
+    `In ${steps} steps, the search found neither a run that leads there nor a proof that none exists. It may still be possible.`,
   notPlayed: 'No rule forbids it, but the cluster did not follow the run that should lead there.',
   play: 'Play this run',
   playing: 'Playing it…',
@@ -77,7 +77,7 @@ export const englishPossible = {
   rules: RULES,
   breach: breachText,
   elected: (term: number, leader: string, voters: readonly string[]): string => `Term ${term}: ${voters.join(', ')} elect ${leader}.`,
-  comesAlone: (name: string, term: number): string => `${name} comes to term ${term}: it asks for votes, and nobody hears it.`,
+  comesAlone: (name: string, term: number): string => `${name} moves to term ${term}: it asks for votes, but nobody hears it.`,
   die: (names: readonly string[]): string => `${names.join(', ')} ${names.length === 1 ? 'dies' : 'die'}.`,
   writes: (from: number, to: number): string => (to < from ? 'It writes nothing.' : `It writes ${entries(from, to)}.`),
   reaches: (members: readonly string[], { length, commits }: Reach): string =>

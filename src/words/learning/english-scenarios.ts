@@ -14,13 +14,13 @@ const SCENARIOS: Readonly<Record<ScenarioId, ScenarioWords>> = {
     shows: 'Three members lose their leader; one of the others runs out of patience, asks for votes and leads the next term.',
   },
   'decided-early': {
-    name: 'Decided long before',
+    name: 'Decided long in advance',
     shows:
-      'The next leader was settled seconds before the old one died. Replays with different random choices show when, as a line over the tape.',
+      'The next leader was settled seconds before the old one died. Replays with different random choices show when, as a line above the timeline.',
   },
   'two-leaders': {
     name: 'Two leaders',
-    shows: 'The network splits 2 | 3: the old leader goes on with its term on the small side, a newer one leads where the majority is.',
+    shows: 'The network splits 2 | 3: the old leader continues its term on the minority side, while a new one leads the majority.',
   },
   'log-truncated': {
     name: 'An entry is taken back',
@@ -38,7 +38,7 @@ const SCENARIOS: Readonly<Record<ScenarioId, ScenarioWords>> = {
   'stale-read': {
     name: 'An old answer',
     shows:
-      'On the small side of a split, a read with --consistency=s answers with the old value; a linearizable one gets no answer at all.',
+      'On the minority side of a split, a read with --consistency=s answers with the old value; a linearizable one gets no answer at all.',
   },
   'lease-survives': {
     name: 'A lease outlives its leader',
@@ -50,7 +50,7 @@ const SCENARIOS: Readonly<Record<ScenarioId, ScenarioWords>> = {
   },
   'rule-broken': {
     name: 'A rule is broken',
-    shows: 'Members forget whom they voted for: two leaders of one term appear, and the checkers say so.',
+    shows: 'Members forget whom they voted for: one term gets two leaders, and the checkers report it.',
   },
   'two-candidates': {
     name: 'You have the vote',

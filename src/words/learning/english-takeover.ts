@@ -20,12 +20,12 @@ const QUESTIONS: Readonly<Record<QuestionKind, (asked: AskedView) => string>> = 
   'pre-vote': ({ from, term, place }) =>
     `${from} asks whether you would vote for it in term ${term}. Its log ends with entry ${place.index} of term ${place.term}.`,
   votes: ({ from, votes, majority }) =>
-    `${from} has answered. ${majority} votes are a majority; you have ${votes.length}${votes.length === 0 ? '' : `, from ${listed(votes)}`}.`,
+    `${from} has answered. A majority is ${majority}; you have ${votes.length}${votes.length === 0 ? '' : `, from ${listed(votes)}`}.`,
   append: (asked) =>
     asked.entries.length === 0
       ? `${asked.from} leads term ${asked.term}, and asks whether your log has entry ${asked.place.index} of term ${asked.place.term}.`
       : `${asked.from} leads term ${asked.term}, and sends ${entries(asked)}, to follow entry ${asked.place.index} of term ${asked.place.term}.`,
-  'old-leader': ({ from, term, self }) => `${from} speaks as the leader of term ${term}. You are in term ${self.term}.`,
+  'old-leader': ({ from, term, self }) => `${from} claims to be the leader of term ${term}. You are in term ${self.term}.`,
   'other-leader': ({ from, term, self }) =>
     term > self.term
       ? `A message from ${from} carries term ${term}. You are in term ${self.term}.`
@@ -34,8 +34,8 @@ const QUESTIONS: Readonly<Record<QuestionKind, (asked: AskedView) => string>> = 
   refused: ({ from, place }) => `${from} refuses what you sent: it does not have your entry ${place.index}.`,
   snapshot: ({ from, place, self }) =>
     `${from} sends a snapshot of everything up to entry ${place.index}. Your log ends at ${self.last.index}.`,
-  read: ({ from }) => `${from} wants to read for a client. How far must it have applied the log?`,
-  proposal: ({ from }) => `${from} passes on what a client wants to write.`,
+  read: ({ from }) => `${from} has a client’s read request. How far must it apply the log first?`,
+  proposal: ({ from }) => `${from} forwards a client’s write.`,
   'timeout-now': ({ from }) => `${from} hands its leadership over to you.`,
 };
 
@@ -51,18 +51,18 @@ const CHOICES: Readonly<
     ignore: { text: 'Say nothing', because: 'There is a leader, or that term is over.' },
   },
   'pre-vote': {
-    grant: { text: 'Yes, I would', because: 'I hear no leader either, and its log is not behind mine.' },
+    grant: { text: 'Yes, I would', because: 'I am not hearing from a leader either, and its log is not behind mine.' },
     refuse: { text: 'No', because: 'My log is newer.' },
     ignore: { text: 'Say nothing', because: 'There is a leader.' },
   },
   votes: {
-    lead: { text: 'Go ahead', because: 'A majority is for me.' },
+    lead: { text: 'Go ahead', because: 'A majority supports me.' },
     wait: { text: 'Wait', because: 'More votes may still come.' },
     'step-down': { text: 'Give up', because: 'A majority is against me.' },
   },
   append: {
-    append: { text: 'Store what it sends', because: 'I have the entry before.' },
-    refuse: { text: 'Refuse', because: 'I do not have the entry before.' },
+    append: { text: 'Store what it sends', because: 'I have the preceding entry.' },
+    refuse: { text: 'Refuse', because: 'I do not have the preceding entry.' },
     acknowledge: { text: 'Say yes, and store nothing', because: 'That is faster. There is time for it later.' },
     ignore: IGNORE,
   },
@@ -73,14 +73,14 @@ const CHOICES: Readonly<
     ignore: { text: 'Say nothing', because: 'Its term is over.' },
   },
   'other-leader': {
-    'step-down': { text: 'Step down and follow', because: 'Two cannot lead.' },
+    'step-down': { text: 'Step down and follow', because: 'There cannot be two leaders.' },
     lead: { text: 'Lead', because: 'I was there first.' },
     ignore: IGNORE,
   },
   commit: {},
   refused: {
     resend: { text: 'Go back, and send earlier entries too', because: 'Further back our logs agree.' },
-    count: { text: 'Count it all the same', because: 'It will have them soon.' },
+    count: { text: 'Count it anyway', because: 'It will have them soon.' },
     ignore: IGNORE,
   },
   snapshot: {
@@ -94,8 +94,8 @@ const CHOICES: Readonly<
     ignore: IGNORE,
   },
   proposal: {
-    append: { text: 'Write it down, and send it to all', because: 'It counts once a majority has it.' },
-    commit: { text: 'Write it down, and call it committed', because: 'I lead: what I write is decided.' },
+    append: { text: 'Append it and send it to everyone', because: 'It counts once a majority has it.' },
+    commit: { text: 'Append it and call it committed', because: 'I lead: what I write is decided.' },
     ignore: { text: 'Drop it', because: 'The client can try again.' },
   },
   'timeout-now': {
@@ -108,7 +108,7 @@ const CHOICES: Readonly<
 const OF_A_PROBE: (typeof CHOICES)['append'] = {
   append: { text: 'Yes', because: 'I have that entry.' },
   refuse: { text: 'No', because: 'I do not have that entry.' },
-  acknowledge: { text: 'Say yes all the same', because: 'It will send the rest anyway.' },
+  acknowledge: { text: 'Say yes anyway', because: 'It will send the rest anyway.' },
   ignore: IGNORE,
 };
 
@@ -126,28 +126,28 @@ const REASONS: Readonly<Record<OwnReason, (asked: AskedView) => string>> = {
   free: ({ kind }) =>
     kind === 'vote'
       ? 'You had not voted in this term, and its log is not behind yours.'
-      : 'You hear from no leader, and its log is not behind yours.',
+      : 'You are not hearing from a leader, and its log is not behind yours.',
   again: () => 'You already voted for it in this term. Saying so again changes nothing.',
-  'voted-for-other': ({ self }) => `Your vote in this term went to ${self.vote ?? 'another'}. You have one vote per term.`,
-  'follows-a-leader': ({ self }) => `${self.lead ?? 'Another'} leads this term already.`,
+  'voted-for-other': ({ self }) => `Your vote in this term went to ${self.vote ?? 'another member'}. You have one vote per term.`,
+  'follows-a-leader': ({ self }) => `${self.lead ?? 'Another member'} already leads this term.`,
   'log-not-up-to-date': () => 'Your log is newer. Whoever leads must have everything that is committed.',
   'lower-term': ({ term }) => `Term ${term} is over.`,
   'in-lease': ({ self }) => `You heard from ${self.lead ?? 'a leader'} a moment ago. While there is a leader, nobody elects another.`,
-  fits: () => 'Your log has the entry before.',
-  conflict: () => 'Your log has the entry before. What came after it was never committed, and is replaced.',
+  fits: () => 'Your log has the preceding entry.',
+  conflict: () => 'Your log has the preceding entry. What came after it was never committed, and is replaced.',
   'has-it-all': () => 'You have it all already, and say so.',
   'no-match': ({ place }) => `Your entry ${place.index} is a different one: the logs agree only further back.`,
   gap: ({ self }) => `Your log ends at ${self.last.index}. An entry cannot be added without the one before it.`,
-  'old-term': ({ term, from }) => `Term ${term} is over, and nothing of it counts any more. Your answer lets ${from} know.`,
+  'old-term': ({ term, from }) => `Term ${term} is over, and its messages no longer count. Your answer lets ${from} know.`,
   'higher-term': ({ term }) => `Term ${term} has begun. Whoever leads an earlier one steps down.`,
   elected: ({ from }) => `A majority has elected ${from} in this term.`,
-  majority: ({ kind }) => (kind === 'votes' ? 'A majority is for you.' : 'A majority has it on disk.'),
-  'no-majority': ({ kind }) => (kind === 'votes' ? 'A majority is still missing.' : 'No majority has more than that.'),
+  majority: ({ kind }) => (kind === 'votes' ? 'A majority supports you.' : 'A majority has it on disk.'),
+  'no-majority': ({ kind }) => (kind === 'votes' ? 'You do not have a majority yet.' : 'No majority has more than that.'),
   lost: () => 'A majority is against you.',
-  'older-term': () => 'A majority has it, but it is of an earlier term: it is committed only along with an entry of your own.',
+  'older-term': () => 'A majority has it, but it is from an earlier term: it is committed only along with an entry of your own.',
   'goes-back': () => 'Somewhere further back your logs agree. From there on it copies yours.',
   behind: () => 'The leader no longer has the entries that you lack.',
-  'may-be-deposed': () => 'Another may lead by now, and you have not heard of it. A majority has to say that it still follows you.',
+  'may-be-deposed': () => 'Another member may be leading without your knowing. A majority has to confirm that it still follows you.',
   'first-commit': () => 'You have committed nothing in your term yet, so you may not know all that is committed.',
   'leader-appends': () => 'An entry is committed once a majority has it.',
   'handing-over': () => 'You are handing over, and take no more writes.',
@@ -178,7 +178,7 @@ function consequence({ asked: { kind }, chosen, risk }: VerdictView): string {
 function harmless(kind: QuestionKind, does: DecisionName | undefined): string {
   if (does === 'ignore') return 'Nothing breaks: messages get lost anyway, and are sent again.';
   if (does === 'acknowledge')
-    return 'Nobody may say that it stored what it did not. The leader will soon speak of entries that you lack, and then etcd stops itself.';
+    return 'A member must never acknowledge what it has not stored. The leader will soon refer to entries that you lack, and then etcd stops itself.';
   if (kind === 'vote' || kind === 'pre-vote' || kind === 'votes')
     return does === 'grant'
       ? 'Nothing breaks: at worst there is an election that nobody needed.'
@@ -198,13 +198,13 @@ export const englishTakeover = {
   nameOf: (number: number): string => `Name of player ${number}`,
   score: (right: number, answers: number): string => (answers === 0 ? '' : `${right} of ${answers} right`),
   round: (round: number): string => `Decision ${round}`,
-  waits: 'Time runs until a message asks you something: when a client writes, or when somebody wants to lead.',
+  waits: 'Time runs until a message needs your decision: when a client writes, or when somebody wants to lead.',
   paused: 'Time is paused.',
   past: 'This is the past. Go back to the present to decide, or let time run from here.',
   down: (member: string): string => `${member} is not running, so it gets no messages.`,
   self: ({ self }: AskedView): readonly (readonly [string, string])[] => [
     ['Term', `${self.term}`],
-    ['Your vote', self.vote ?? 'not given'],
+    ['Your vote', self.vote ?? 'not cast'],
     ['Leader', self.lead ?? 'none'],
     ['Log ends', `${self.last.index}, term ${self.last.term}`],
     ['Committed', `${self.commit}`],

@@ -4,11 +4,11 @@ import { instantText } from '#words/measure.ts';
 
 export const englishCompare = {
   title: 'Two branches side by side',
-  compare: 'Compare with the present one',
-  working: 'Replaying both from where they part…',
+  compare: 'Compare with the current one',
+  working: 'Replaying both from where they diverge…',
   gone: 'One of the branches no longer exists.',
-  parted: (at: number): string => `They part at ${instantText(at)} s. The first event that differs:`,
-  same: (at: number): string => `Up to ${instantText(at)} s the two are equal, event by event.`,
+  parted: (at: number): string => `They diverge at ${instantText(at)} s. The first event that differs:`,
+  same: (at: number): string => `Up to ${instantText(at)} s the two are identical, event by event.`,
   nothing: 'nothing',
   membersAt: (at: number): string => `The members at ${instantText(at)} s`,
   alike: (names: readonly string[]): string => `No difference: ${names.join(', ')}.`,

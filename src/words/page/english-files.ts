@@ -10,12 +10,11 @@ const WAYS: Readonly<Record<OtherKind, string>> = {
   'simulated-snapshot': ' `etcdctl snapshot status` says what is in it.',
   history: '',
   'member-log': '',
-  configuration:
-    ' Write it into a file in the terminal (`cat > etcd.yml <<EOF`), and `etcd --config-file etcd.yml` starts a member with it.',
+  configuration: ' Write it to a file in the terminal (`cat > etcd.yml <<EOF`), and `etcd --config-file etcd.yml` starts a member with it.',
   image: '',
   archive: ' Unpack it, and open what is in it.',
   document: '',
-  page: ' To open a run from a link, put the link into the address bar.',
+  page: ' To open a run from a link, paste the link into the address bar.',
   data: '',
   binary: '',
 };
@@ -29,14 +28,14 @@ function reasonText(reason: Unopened): string {
     case 'other':
       return `it looks like ${kindText(reason.kind)}.${WAYS[reason.kind]}`;
     case 'no-log':
-      return 'nothing in it is a log of etcd.';
+      return 'it contains no etcd log.';
     case 'run':
       return `${reason.where === '' ? '' : `${reason.where}: `}${reason.message}.`;
     case 'script':
-      return `it was read as a scenario or a lesson, and a line of it cannot be played. ${reason.message}`;
+      return `it was read as a scenario or a lesson, and one of its lines cannot be played. ${reason.message}`;
   }
 }
 
 export const englishFiles = {
-  notOpened: (name: string, reason: Unopened): string => `${name} was not opened: ${reasonText(reason)}\nThe present cluster is untouched.`,
+  notOpened: (name: string, reason: Unopened): string => `${name} was not opened: ${reasonText(reason)}\nThe current cluster is unchanged.`,
 };

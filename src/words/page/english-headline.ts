@@ -12,7 +12,7 @@ const are = (names: readonly string[], what: string): Phrase => [
 ];
 
 const asking = (names: readonly string[]): Phrase =>
-  names.length === 1 ? say`No leader. ${names[0] ?? ''} asks for votes.` : say`No leader. ${englishList(names)} ask for votes.`;
+  names.length === 1 ? say`No leader. ${names[0] ?? ''} is asking for votes.` : say`No leader. ${englishList(names)} are asking for votes.`;
 
 /** What is wrong, the worst first, at most two things. */
 function troubles(situation: Situation): readonly Phrase[] {
@@ -46,7 +46,7 @@ function standing(situation: Situation): Phrase {
       return say`The members are starting.`;
     case 'no-leader': {
       if (!headline.quorumPossible)
-        return joinPhrases([say`No leader can be elected: no majority can reach each other.`, ...troubles(situation)], ' ');
+        return joinPhrases([say`No leader can be elected: too few members can reach each other.`, ...troubles(situation)], ' ');
       const { claims } = situation;
       if (claims !== undefined)
         return joinPhrases([say`${claims.name} leads term ${claims.term}, but no majority follows it.`, ...troubles(situation)], ' ');

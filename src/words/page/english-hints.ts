@@ -14,7 +14,7 @@ export const englishHints: Readonly<Record<HintId, HintWords>> = {
     action: () => 'Put a key',
   },
   log: {
-    text: () => 'The put is an entry in the log of each member now, in the same place. See for yourself.',
+    text: () => 'The put is now an entry in every member’s log, at the same index. See for yourself.',
     action: () => 'Show the logs',
   },
   'kill-leader': {
@@ -25,28 +25,28 @@ export const englishHints: Readonly<Record<HintId, HintWords>> = {
   crashed: { text: (who) => `${who} stopped by itself. The report is under “Member”.`, action: (who) => `Show ${who}` },
   'no-quorum': {
     text: (who, others) =>
-      `Too few members can reach each other to form a majority, so nothing can be committed. ${englishList([who, ...others])} could help${others.length === 0 ? '' : ' together'}.`,
+      `Too few members can reach each other, so nothing can be committed. Restarting ${others.length === 0 ? '' : others.length === 1 ? 'both ' : 'all of '}${englishList([who, ...others])} would restore a majority.`,
     action: (who) => `Restart ${who}`,
   },
   thaw: {
-    text: (who) => `${who} is frozen. The others cannot tell it from a dead one; it does not know that time passes.`,
+    text: (who) => `${who} is frozen. To the others it looks dead, and it does not notice time passing.`,
     action: (who) => `Thaw ${who}`,
   },
-  cut: { text: () => 'Cut the network in two: only a side with a majority can go on.', action: () => 'Cut the network' },
+  cut: { text: () => 'Cut the network in two: only a side with a majority can keep working.', action: () => 'Cut the network' },
   'write-minority': {
-    text: (who) => `Put a key through ${who}, on the smaller side: it waits, and times out in the end.`,
+    text: (who) => `Put a key through ${who}, on the smaller side: the request hangs, then times out.`,
     action: (who) => `Put through ${who}`,
   },
   heal: { text: () => 'Heal the network and watch the logs become the same again.', action: () => 'Heal' },
   pause: { text: () => 'Too fast to follow? The space bar stops time, for as long as you like.', action: () => 'Pause' },
   step: {
-    text: () => 'Time stands still. “.” goes one step on, and the sentence on the stage says what it did.',
+    text: () => 'Time is paused. Press “.” to take one step; the sentence on the stage says what happened.',
     action: () => 'One step',
   },
-  run: { text: () => 'Step on as far as you like, or let time run again with the space bar.', action: () => 'Run' },
+  run: { text: () => 'Keep stepping as long as you like, or let time run again with the space bar.', action: () => 'Run' },
   terminal: {
-    text: () => 'Everything here is also a line: type etcdctl and play commands in the terminal.',
+    text: () => 'Everything here can also be typed: try etcdctl and play commands in the terminal.',
     action: () => 'Open the terminal',
   },
-  free: { text: () => 'You have seen the basics. What else can happen to a cluster, one thing at a time:', action: () => 'Go on' },
+  free: { text: () => 'You have seen the basics. See what else can happen to a cluster, one thing at a time:', action: () => 'Continue' },
 };

@@ -15,14 +15,14 @@ export const englishShare = {
   linkTooLong: (length: number): string =>
     `The link to this run would be ${length} characters long, more than browsers and chat programs accept. Save it as a file instead.`,
   qrTooLong: (length: number): string =>
-    `The link is ${length} characters long, too much for a QR code that a camera can read. Save the run as a file instead.`,
+    `The link is ${length} characters long, too long for a QR code that a camera can read. Save the run as a file instead.`,
   files: 'Files',
   saveRun: 'Save the run',
   saveTrace: 'Save its trace (JSON)',
   openFile: 'Open a file…',
-  dropHere: 'Drop a saved run, a scenario, logs or a snapshot of a cluster to open them',
+  dropHere: 'Drop a saved run, a scenario, logs or a cluster snapshot to open it',
   dropExplained:
-    'A saved run, a trace, a scenario, a lesson, a history of clients, the logs of real etcd members or a snapshot file of a real cluster can also be dropped anywhere on this page.',
+    'A saved run, a trace, a scenario, a lesson, a client history, the logs of real etcd members or a snapshot file of a real cluster can also be dropped anywhere on this page.',
   tools: 'For other tools',
   svg: 'Space-time diagram (SVG)',
   png: 'Space-time diagram (PNG)',

@@ -4,7 +4,7 @@ import type { SnapshotProblem } from '#view/data/snapshot.ts';
 
 const PROBLEMS: Readonly<Record<SnapshotProblem, string>> = {
   'no-snapshot': 'This is not an etcd snapshot.',
-  'cut-off': 'This snapshot is cut off: part of the file is missing.',
+  'cut-off': 'This snapshot is truncated: part of the file is missing.',
   'wrong-hash': 'This snapshot is damaged: its SHA-256 does not match the one at its end.',
   damaged: 'This snapshot is damaged.',
   'too-large': 'This snapshot is too large for a browser tab.',
@@ -15,16 +15,16 @@ export const englishSnapshot = {
   title: (file: string): string => `Snapshot ${file}`,
   working: 'Reading…',
   problem: (problem: SnapshotProblem, max: string): string =>
-    `${PROBLEMS[problem]}${problem === 'too-large' ? ` At most ${max} are read.` : ''} The present cluster is untouched.`,
+    `${PROBLEMS[problem]}${problem === 'too-large' ? ` The limit is ${max}.` : ''} The current cluster is unchanged.`,
   found: (version: string, revision: number): string => `etcd${version === '' ? '' : ` ${version}`} at revision ${revision}.`,
   count: (count: number, prefix: string): string =>
     `${count === 1 ? '1 key' : `${count} keys`}${prefix === '' ? '' : ` that begin${count === 1 ? 's' : ''} with ${prefix}`}.`,
   cut: (copied: number): string => `Only the first ${copied} fit.`,
   explained: (keys: number, bytes: string): string =>
-    `A new cluster in this tab begins with the newest value of each key, so you can break it safely. Up to ${keys} keys and ${bytes}; leases, users and older revisions stay behind.`,
+    `A new cluster in this tab starts with the newest value of each key, so you can break it safely. Up to ${keys} keys and ${bytes}; leases, users and older revisions are not copied.`,
   prefix: 'Keys that begin with (empty: all)',
   choose: 'Choose',
-  begin: 'Begin with them',
+  begin: 'Start with these keys',
 };
 
 /** Each language has all of it. */

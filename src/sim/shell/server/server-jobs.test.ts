@@ -194,7 +194,7 @@ describe('the command line of etcd', () => {
     [
       "printf 'name: \\xe9\\n' > f.yml; etcd --config-file f.yml",
       1,
-      'yaml: line 1: byte 0xe9 is no UTF-8. The text is probably in a Windows code page',
+      'yaml: line 1: byte 0xe9 is not valid UTF-8. The text is probably in a Windows code page',
     ],
     // As Windows PowerShell writes it.
     [
