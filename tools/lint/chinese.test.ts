@@ -1,0 +1,58 @@
+/** One Chinese word for one idea, in the catalogues, the lessons and the README. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+
+const ROOT = new URL('../../', import.meta.url);
+const under = (folder: string, name: RegExp): readonly string[] =>
+  readdirSync(new URL(folder, ROOT), { recursive: true, encoding: 'utf8' })
+    .filter((path) => name.test(path))
+    .map((path) => `${folder}/${path}`);
+
+const CATALOGUES = under('src/words', /chinese[\w-]*\.ts$/);
+const LESSONS = under('src/lesson', /\.play$/);
+const LINES = [...CATALOGUES, ...LESSONS, 'docs/README.zh-CN.md'].flatMap((path) =>
+  readFileSync(new URL(path, ROOT), 'utf8')
+    .split('\n')
+    .map((text, at) => ({ place: `${path}:${at + 1}`, text })),
+);
+
+const linesWith = (pattern: RegExp): readonly string[] =>
+  LINES.filter(({ text }) => pattern.test(text)).map(({ place, text }) => `${place}: ${text.trim()}`);
+
+/** The word to avoid, and the word to use. */
+const GLOSSARY: readonly (readonly [avoided: RegExp, used: string])[] = [
+  [/应答|答复|回复|回音/, '响应'],
+  // A learner does answer questions.
+  [/(?<!你就能|还没有)回答/, '响应'],
+  [/多数(?!派)/, '多数派'],
+  [/更[新旧]的?任期/, '更高的任期, 更低的任期'],
+  [/日志更新/, '日志比…的新'],
+  [/追随者/, '跟随者'],
+  [/候选人/, '候选者'],
+  [/修订(?!版本)/, '修订版本'],
+  [/监视/, '监听'],
+  [/续租/, '续约'],
+  [/刷盘/, '落盘'],
+  [/定时器/, '计时器'],
+  [/时间[带轴]/, '时间线'],
+  [/舞台|环形图/, '集群图'],
+  [/播放/, '执行, 重放'],
+  [/情景/, '场景, 预设故障'],
+];
+
+it('reads the catalogues and the lessons', () => {
+  expect(CATALOGUES.length).toBeGreaterThan(20);
+  expect(LESSONS.length).toBeGreaterThan(40);
+});
+
+it.each(GLOSSARY)('no Chinese text has %s: it says %s', (avoided) => {
+  expect(linesWith(avoided)).toEqual([]);
+});
+
+it('no space stands between two Chinese characters', () => {
+  expect(linesWith(/\p{Script=Han} +\p{Script=Han}/u)).toEqual([]);
+});
+
+it('no space stands beside a Chinese word that takes the place of a missing name', () => {
+  expect(linesWith(/\p{Script=Han} \$\{[^}]*\?\? '\p{Script=Han}|\?\? '\p{Script=Han}+'\} \p{Script=Han}/u)).toEqual([]);
+});
