@@ -61,8 +61,8 @@ test('terms of members that do not lead, and who is dead', async ({ playground, 
   await dialog.getByRole('button', { name: 'Draw the running cluster' }).click();
   for (const name of ['etcd-2', 'etcd-3']) await expect(dialog.getByRole('checkbox', { name: `${name} is dead` })).toBeChecked();
   await expect(dialog.getByRole('checkbox', { name: 'etcd-1 is dead' })).not.toBeChecked();
-  await expect(dialog.getByRole('combobox', { name: 'What etcd-1 is' })).toHaveValue(/^\d+$/);
-  await expect(dialog.getByRole('combobox', { name: 'What etcd-3 is' })).toHaveValue(/^in \d+$/);
+  await expect(dialog.getByRole('combobox', { name: 'Role of etcd-1' })).toHaveValue(/^\d+$/);
+  await expect(dialog.getByRole('combobox', { name: 'Role of etcd-3' })).toHaveValue(/^in \d+$/);
 });
 
 test('the running cluster is drawn, with a finger too', async ({ playground, page }) => {

@@ -72,7 +72,7 @@ test.describe('why', () => {
     await expect(why(playground).getByRole('heading')).toHaveText('Why is “put foo lost” hanging?');
     await expect(why(playground)).toContainText('has not acknowledged it: the link to the leader is cut.');
     await playground.pause();
-    await expect(why(playground)).toContainText('1 of 5, a majority is 3.');
+    await expect(why(playground)).toContainText('1 of 5; a majority is 3.');
   });
 
   test('an entry is not committed is answered at its cell', async ({ playground, page }) => {
@@ -87,7 +87,7 @@ test.describe('why', () => {
     await playground.pause();
     await cell.click();
     await expect(why(playground).getByRole('heading')).toHaveText(new RegExp(`^Why is entry \\d+ on ${leader} not committed\\?$`));
-    await expect(why(playground)).toContainText('1 of 5, a majority is 3.');
+    await expect(why(playground)).toContainText('1 of 5; a majority is 3.');
   });
 
   test('a reason leads to its moment', async ({ playground, page }) => {

@@ -84,7 +84,7 @@ test('logs of real members tell what happened beside the cluster, and it can be 
     line(1, 'published local member to cluster through raft', name('db-2', 'b2')),
     line(2, 'b2 became leader at term 2'),
   );
-  await page.locator('input[type=file]').setInputFiles([one]);
+  await page.getByLabel('Open a file…').setInputFiles([one]);
   const dialog = page.getByRole('dialog', { name: 'What happened: one.log' });
   const killed = dialog.getByRole('listitem').filter({ hasText: 'ends without logging a shutdown.' });
   await expect(killed).toContainText('probably b2’s process ends');
