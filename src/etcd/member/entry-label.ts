@@ -12,10 +12,23 @@ import { KEYS, VERSION_KEY } from '#etcd/state/v2-store.ts';
 
 const TEXT_MAX = 24;
 
-/** Bytes as short text; what is not printable becomes a dot. */
+/** Bytes as text; what is not printable becomes a dot. */
+const printable = (bytes: Bytes, from: number, to: number): string =>
+  fromUtf8Between(bytes, from, to).replace(/[^\x20-\x7e\u00a0-\u{10ffff}]/gu, '.');
+
 function shortText(bytes: Bytes): string {
-  const text = fromUtf8Between(bytes, 0, Math.min(bytes.length, TEXT_MAX * 4)).replace(/[^\x20-\x7e\u00a0-\u{10ffff}]/gu, '.');
+  const text = printable(bytes, 0, Math.min(bytes.length, TEXT_MAX * 4));
   return text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX - 1)}…` : text;
+}
+
+/** Letters that a long key keeps of its beginning; the rest is its end, in which keys of one prefix differ. */
+const KEY_HEAD = 9;
+
+function shortKey(key: Bytes): string {
+  const text = printable(key, 0, Math.min(key.length, TEXT_MAX * 4));
+  if (key.length <= TEXT_MAX * 4 && [...text].length <= TEXT_MAX) return text;
+  const end = printable(key, Math.max(0, key.length - TEXT_MAX * 4), key.length);
+  return `${[...text].slice(0, KEY_HEAD).join('')}…${[...end].slice(KEY_HEAD + 1 - TEXT_MAX).join('')}`;
 }
 
 const SIGNS = { 'add-node': '+', 'add-learner-node': '+', 'remove-node': '-', 'update-node': '~' } as const;
@@ -42,8 +55,8 @@ export function describeEntry(entry: Entry, nameOf: (id: bigint) => string): Pic
 
 function describeRequest(r: InternalRaftRequest, nameOf: (id: bigint) => string): Pick<LogCellAnswer, 'kind' | 'label'> {
   const normal = (label: string): Pick<LogCellAnswer, 'kind' | 'label'> => ({ kind: 'normal', label });
-  if (r.put !== undefined) return normal(`${shortText(r.put.key)}=${shortText(r.put.value)}`);
-  if (r.deleteRange !== undefined) return normal(`del ${shortText(r.deleteRange.key)}${r.deleteRange.rangeEnd.length > 0 ? '…' : ''}`);
+  if (r.put !== undefined) return normal(`${shortKey(r.put.key)}=${shortText(r.put.value)}`);
+  if (r.deleteRange !== undefined) return normal(`del ${shortKey(r.deleteRange.key)}${r.deleteRange.rangeEnd.length > 0 ? '…' : ''}`);
   if (r.txn !== undefined) return normal('txn');
   if (r.compaction !== undefined) return normal(`compact ${r.compaction.revision}`);
   if (r.leaseGrant !== undefined) return normal(`lease ${formatId(r.leaseGrant.ID)} ${r.leaseGrant.TTL}s`);

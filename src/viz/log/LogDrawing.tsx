@@ -15,9 +15,13 @@ const LETTER = 7.2;
 export function shortLabel(label: string, width: number = LOG.cell): string {
   const most = Math.floor((width - LABEL_EDGES) / LETTER);
   if (label.length <= most) return label;
-  const slash = label.lastIndexOf('/', label.length - 2);
-  const text = slash > 0 && !label.includes(' ') ? `…${label.slice(slash)}` : label;
-  return text.length <= most ? text : `${text.slice(0, most - 1)}…`;
+  const [key = ''] = label.split('=');
+  const slash = key.includes(' ') ? -1 : key.lastIndexOf('/', key.length - 2);
+  const text = slash > 0 ? `…${label.slice(slash)}` : label;
+  if (text.length <= most) return text;
+  // The sign for the path gives way before its last part does.
+  const isWhole = slash <= 0 || key.length - slash + 2 <= most;
+  return `${(isWhole ? text : label.slice(slash + 1)).slice(0, most - 1)}…`;
 }
 
 /** The cell in words. */

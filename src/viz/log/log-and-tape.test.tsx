@@ -132,6 +132,9 @@ describe('the log matrix', () => {
   it('keeps what tells paths apart', () => {
     expect(shortLabel('/app/name')).toBe('…/name');
     expect(shortLabel('/registry/pods=1')).toBe('…/pods…');
+    expect(shortLabel('/registry…/default/web-1=running')).toBe('web-1=…');
+    expect(shortLabel('/registry…/default/web-1=is running', 170)).toBe('…/web-1=is runni…');
+    expect(shortLabel('url=http://a/b')).toBe('url=ht…');
     expect(shortLabel('/registry/')).toBe('/regis…');
     expect(shortLabel('/registry/pods=1', 210)).toBe('/registry/pods=1');
     expect(shortLabel('put /a/b c')).toBe('put /a…');
