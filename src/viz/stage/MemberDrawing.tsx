@@ -56,7 +56,7 @@ function Votes({ member, radius }: { readonly member: MemberView; readonly radiu
     <g className="votes" transform={`translate(${round((-step * (member.votes.length - 1)) / 2)} ${round(radius * 0.55)})`}>
       {member.votes.map((vote, at) => (
         <g key={vote.name} transform={`translate(${round(at * step)} 0)`} className={`vote-${vote.vote}`}>
-          {vote.vote === 'refused' ? <path d="M-3 -3L3 3M3 -3L-3 3" /> : <circle r={3.6} />}
+          {vote.vote === 'refused' ? <path d="M-3 -3L3 3M3 -3L-3 3" /> : <circle r={round(Math.min(3.6, step / 2))} />}
         </g>
       ))}
     </g>

@@ -24,8 +24,9 @@ export interface ClientShape {
 const CLIENTS_MAX = 5;
 /** So many stand in a row however long their names are: these are shortened then. */
 const ROW_MIN = 3;
-/** What a client in a row takes for its mark, and for each character of its name, px. */
-const ROW = { mark: 32, character: 8.5 } as const;
+/** What a client in a row takes left of its mark, for the mark, and for each character of its name, px. */
+const ROW = { left: 20, mark: 32, character: 8.5, bareCharacter: 10.5 } as const;
+const characterOf = (ring: RingLayout): number => (ring.bare ? ROW.bareCharacter : ROW.character);
 
 /** Room that a client with its words takes, px, around its mark. */
 const CLIENT_BOX = { left: 14, top: 20, right: 110, bottom: 24 } as const;
@@ -43,30 +44,36 @@ const CHARACTERS = { most: 24, least: 4 } as const;
 const ACTIVITY_DROP = 17;
 const ACTIVITY_TYPE = 13;
 
-/** Free places at the edges of a narrow and low stage; the first is taken first. */
-function edgePlaces(ring: RingLayout, shapes: readonly MemberShape[], top: number): readonly Point[] {
-  const [left, right] = [24, ring.width - CLIENT_BOX.right - 4];
+/** From a client's mark to its words beside it, px. */
+const BESIDE = 16;
+
+/**
+ * Places at the edges of a narrow and low stage, one at least: first those with room for what a client does, then those
+ * with room for its name.
+ */
+function edgePlaces(ring: RingLayout, shapes: readonly MemberShape[], clients: readonly ClientView[]): readonly Point[] {
+  const [left, right, top] = [24, ring.width - CLIENT_BOX.right - 4, ring.bare ? 26 : 100];
   const [foot, middle] = [ring.height - CLIENT_BOX.bottom - 4, round((top + ring.height) / 2)];
   const all = [left, right].flatMap((x) => [top, foot, middle].map((y) => ({ x, y })));
-  const free = all.filter((place) => {
-    const box = clientBox(place);
-    return shapes.every(
+  const isFree = (box: Box): boolean =>
+    shapes.every(
       ({ place: at, radius, label, member }) =>
         !overlap(box, discBox(at, radius + RING_GAP)) &&
         [0, LABEL_LINE].every((down) => !overlap(box, textBox({ ...label, y: label.y + down }, `${member.name}  `, STAGE_TYPE.page.name))),
     );
-  });
-  return [...free, ...all.filter((place) => !free.includes(place))];
+  const nameWidth = characterOf(ring) * Math.max(CHARACTERS.least, ...clients.map(({ name }) => name.length));
+  const roomy = all.filter((place) => isFree(clientBox(place)));
+  const tight = all.filter((place) => !roomy.includes(place) && isFree({ ...clientBox(place), right: place.x + BESIDE + nameWidth }));
+  return roomy.length + tight.length === 0 ? all.slice(0, 1) : [...roomy, ...tight];
 }
 
-/** Where `count` clients stand. @param bare as in {@link RingOptions} */
-function clientPlaces(ring: RingLayout, shapes: readonly MemberShape[], count: number, bare: boolean): readonly Point[] {
+/** Where `count` clients stand, in a row or a column. */
+function clientPlaces(ring: RingLayout, count: number): readonly Point[] {
   if (ring.compact)
     return Array.from({ length: count }, (_, at) => ({
-      x: round(count < ROW_MIN ? (ring.width * (at + 0.5)) / count - 20 * count : (ring.width * at) / count + CLIENT_BOX.left),
+      x: round(count < ROW_MIN ? (ring.width * (at + 0.5)) / count - 20 * count : (ring.width * at) / count + ROW.left),
       y: ring.height - 24,
     }));
-  if (hasCorners(ring, bare)) return edgePlaces(ring, shapes, bare ? 26 : 100).slice(0, count);
   const x = ring.centre.x - ring.rx - ring.nodeRadius - 250;
   const apart = Math.min(70, (ring.height - 130) / Math.max(1, count - 1));
   return Array.from({ length: count }, (_, at) => ({
@@ -76,11 +83,11 @@ function clientPlaces(ring: RingLayout, shapes: readonly MemberShape[], count: n
 }
 
 /** The clients stand where there is room, not in a column of their own. */
-const hasCorners = (ring: RingLayout, bare: boolean): boolean => ring.flat && (bare || ring.width < COMPACT_WIDTH);
+const hasCorners = (ring: RingLayout): boolean => ring.flat && (ring.bare || ring.width < COMPACT_WIDTH);
 
 /** Beside its client on a narrow stage; else above or below it. */
 function clientLabel(place: Point, beside: boolean, above: boolean): LabelPlace {
-  if (beside) return { x: place.x + 16, y: place.y - 2, anchor: 'start' };
+  if (beside) return { x: place.x + BESIDE, y: place.y - 2, anchor: 'start' };
   return { x: round(place.x - 10), y: round(place.y + (above ? -34 : 27)), anchor: 'start' };
 }
 
@@ -94,17 +101,11 @@ function isEndpoint(member: MemberView, endpoint: string | undefined): boolean {
   return endpoint !== undefined && (endpoint === member.name || (member.clientUrl !== '' && bare(endpoint) === bare(member.clientUrl)));
 }
 
-/** As many characters as lie over no member, no name and no other client. */
-function charactersOf(
-  label: LabelPlace,
-  ring: RingLayout,
-  shapes: readonly MemberShape[],
-  others: readonly Point[],
-  bare: boolean,
-): number {
+/** As many characters as lie over no member, no name and no other client; none where those are too few to say anything. */
+function charactersOf(label: LabelPlace, ring: RingLayout, shapes: readonly MemberShape[], others: readonly Point[]): number {
   const at = { ...label, y: label.y + ACTIVITY_DROP };
   const isFree = (characters: number): boolean => {
-    const box = textBox(at, 'x'.repeat(characters), bare ? STAGE_TYPE.bare.line : ACTIVITY_TYPE);
+    const box = textBox(at, 'x'.repeat(characters), ring.bare ? STAGE_TYPE.bare.line : ACTIVITY_TYPE);
     return (
       box.right <= ring.width &&
       !others.some((other) => overlap(box, clientBox(other))) &&
@@ -115,42 +116,40 @@ function charactersOf(
     );
   };
   let characters = CHARACTERS.most;
-  while (characters > CHARACTERS.least && !isFree(characters)) characters -= 1;
-  return characters;
+  while (characters >= CHARACTERS.least && !isFree(characters)) characters -= 1;
+  return characters < CHARACTERS.least ? 0 : characters;
 }
 
 /** As many as there is room for, in their order; those that do nothing give way first. */
-function shownClients(ring: RingLayout, clients: readonly ClientView[]): readonly ClientView[] {
-  const wanted = clients.toSorted((a, b) => Number(a.activity === undefined) - Number(b.activity === undefined)).slice(0, CLIENTS_MAX);
-  const widest = ROW.mark + ROW.character * Math.max(0, ...wanted.map(({ name }) => name.length));
+function shownClients(ring: RingLayout, clients: readonly ClientView[], places = CLIENTS_MAX): readonly ClientView[] {
+  const wanted = clients
+    .toSorted((a, b) => Number(a.activity === undefined) - Number(b.activity === undefined))
+    .slice(0, Math.min(places, CLIENTS_MAX));
+  const widest = ROW.mark + characterOf(ring) * Math.max(0, ...wanted.map(({ name }) => name.length));
   const shown = ring.compact ? wanted.slice(0, Math.max(ROW_MIN, Math.floor(ring.width / widest))) : wanted;
   return clients.filter((client) => shown.includes(client));
 }
 
-/** The clients that are drawn, each with its way to the member that it asks. @param bare as in {@link RingOptions} */
-export function clientShapes(
-  ring: RingLayout,
-  shapes: readonly MemberShape[],
-  clients: readonly ClientView[],
-  bare: boolean,
-): readonly ClientShape[] {
-  const shown = shownClients(ring, clients);
-  const places = clientPlaces(ring, shapes, shown.length, bare);
+/** The clients that are drawn, each with its way to the member that it asks. */
+export function clientShapes(ring: RingLayout, shapes: readonly MemberShape[], clients: readonly ClientView[]): readonly ClientShape[] {
+  const edges = hasCorners(ring) ? edgePlaces(ring, shapes, clients) : undefined;
+  const shown = shownClients(ring, clients, edges?.length);
+  const places = edges?.slice(0, shown.length) ?? clientPlaces(ring, shown.length);
   let above = true;
   return shown.map((client, at) => {
     const place = places[at] ?? { x: 34, y: ring.centre.y };
     const target = client.activity === undefined ? undefined : shapes.find((shape) => isEndpoint(shape.member, client.endpoint));
     // On the side where its link does not pass, unless the words of the client before it are there.
     above &&= target !== undefined && target.place.y > place.y;
-    const label = clientLabel(place, ring.compact || hasCorners(ring, bare), above);
+    const label = clientLabel(place, ring.compact || hasCorners(ring), above);
     const room = (places[at + 1]?.x ?? ring.width + CLIENT_BOX.left) - place.x - ROW.mark;
     const others = places.filter((_, other) => other !== at && other < shown.length);
     return {
       client,
       place,
       label,
-      characters: charactersOf(label, ring, shapes, others, bare),
-      nameCharacters: ring.compact ? Math.max(CHARACTERS.least, Math.floor(room / ROW.character)) : CHARACTERS.most,
+      characters: charactersOf(label, ring, shapes, others),
+      nameCharacters: ring.compact ? Math.max(CHARACTERS.least, Math.floor(room / characterOf(ring))) : CHARACTERS.most,
       link:
         target === undefined
           ? undefined

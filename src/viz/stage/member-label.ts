@@ -29,6 +29,8 @@ const TOP_RISE = 24;
 const BESIDE = 22;
 const BELOW = 22;
 const ABOVE = 16;
+/** Larger type stands lower. */
+const belowOf = (ring: RingLayout): number => (ring.bare ? BELOW + 6 : BELOW);
 
 /**
  * Beside a member at the side of the ring, below one at its foot.
@@ -39,10 +41,10 @@ function usualLabel(ring: RingLayout, place: Point, at: number, count: number, r
   const u = Math.sin(angle);
   const v = -Math.cos(angle);
   if (!ring.flat && (count === 1 || v > 0.4))
-    return { x: place.x, y: round(place.y + radius + (ring.crowded ? BELOW : 28)), anchor: 'middle' };
+    return { x: place.x, y: round(place.y + radius + (ring.crowded ? belowOf(ring) : 28)), anchor: 'middle' };
   const out = radius + BESIDE;
   if (v < -0.9) return { x: round(place.x + (cutLeft ? out : -out)), y: round(place.y - TOP_RISE), anchor: cutLeft ? 'start' : 'end' };
-  if (ring.compact) return { x: place.x, y: round(place.y + radius + (ring.crowded ? BELOW : 24)), anchor: 'middle' };
+  if (ring.compact) return { x: place.x, y: round(place.y + radius + (ring.crowded ? belowOf(ring) : 24)), anchor: 'middle' };
   return {
     x: round(place.x + (u >= 0 ? 1 : -1) * out),
     // A name alone moves away from its neighbours on both halves; one with lines below it only upwards.
@@ -65,7 +67,7 @@ function otherLabels(ring: RingLayout, { place, radius }: Disc): readonly LabelP
     y: round(place.y + down),
     anchor: side > 0 ? 'start' : 'end',
   });
-  const [below, above] = [radius + BELOW, -radius - ABOVE];
+  const [below, above] = [radius + belowOf(ring), -radius - ABOVE];
   return [
     ...[0, -8, 8].flatMap((down) => [beside(outwards, down), beside(-outwards, down)]),
     { x: place.x, y: round(place.y + above), anchor: 'middle' },
@@ -76,7 +78,7 @@ function otherLabels(ring: RingLayout, { place, radius }: Disc): readonly LabelP
 /** The members with their names. Where many stand close together each name takes a place of its own that is free. */
 export function placeNames(ring: RingLayout, discs: readonly Disc[], cutLeft: boolean): readonly NamedDisc[] {
   const placed: NamedDisc[] = [];
-  const type = ring.flat ? STAGE_TYPE.bare.name : STAGE_TYPE.page.name;
+  const type = ring.flat || ring.bare ? STAGE_TYPE.bare.name : STAGE_TYPE.page.name;
   discs.forEach((disc, at) => {
     const usual = usualLabel(ring, disc.place, at, discs.length, disc.radius, cutLeft);
     const isFree = (label: LabelPlace): boolean => {

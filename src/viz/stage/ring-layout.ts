@@ -9,6 +9,8 @@ import { round, type Point } from '#viz/point.ts';
 export interface RingLayout {
   readonly width: number;
   readonly height: number;
+  /** As in {@link RingOptions}. */
+  readonly bare: boolean;
   /** A stage too narrow for labels beside the members. */
   readonly compact: boolean;
   /** A wide stage too low for labels under the members: they stand beside them. */
@@ -70,6 +72,34 @@ export function leastStageHeight(count: number, width: number, { bare = false }:
   return count <= FEW ? 208 : 254;
 }
 
+/**
+ * The least width (px) of a bare stage: a flat one of few, more and many members, a compact one, and a wide one of more
+ * than few.
+ */
+const BARE_WIDTH = { few: 410, more: 450, many: 480, compact: 320, wide: 720 } as const;
+/** The least width (px) of a stage with tools. */
+const LEAST_WIDTH = 298;
+
+function hasRoom(count: number, width: number, height: number, { bare = false }: RingOptions): boolean {
+  if (!bare) return width >= LEAST_WIDTH && height >= leastStageHeight(count, width);
+  if (count >= MANY) return width >= BARE_WIDTH.many && height >= BARE_HEIGHT;
+  if (height >= COMPACT_HEIGHT) return width >= BARE_WIDTH.compact;
+  return width >= (count <= FEW ? BARE_WIDTH.few : BARE_WIDTH.more) && height >= BARE_HEIGHT;
+}
+
+/** Scales are multiples of this, so that a few px more or less change nothing. */
+const SCALE_STEP = 0.05;
+const SCALE_MIN = 0.5;
+
+/** The largest scale up to `most` at which the whole ring fits a place (px) that cannot be scrolled. */
+export function fittingScale(count: number, width: number, height: number, most: number, options: RingOptions = {}): number {
+  for (let steps = Math.round(most / SCALE_STEP); steps * SCALE_STEP > SCALE_MIN; steps--) {
+    const scale = Number((steps * SCALE_STEP).toFixed(2));
+    if (hasRoom(count, Math.floor(width / scale), Math.floor(height / scale), options)) return scale;
+  }
+  return SCALE_MIN;
+}
+
 const MARGIN = {
   wide: { top: 80, right: 150, bottom: 72, left: 200 },
   flatTight: { top: 78, right: 140, bottom: 22, left: 204 },
@@ -77,6 +107,8 @@ const MARGIN = {
   // Narrow and low: the clients stand in the corners.
   flatNarrow: { top: 78, right: 126, bottom: 18, left: 126 },
   bare: { top: 34, right: 112, bottom: 18, left: 112 },
+  bareCompact: { top: 34, right: 26, bottom: 114, left: 26 },
+  bareCrowded: { top: 34, right: 18, bottom: 80, left: 18 },
   compact: { top: 81, right: 62, bottom: 107, left: 62 },
   crowded: { top: 83, right: 40, bottom: 80, left: 40 },
   // Names stand inside the ring.
@@ -88,9 +120,11 @@ type MarginName = keyof typeof MARGIN;
 function marginOf(width: number, height: number, count: number, bare: boolean): MarginName {
   if (width < COMPACT_WIDTH && height >= COMPACT_HEIGHT) {
     if (count >= DENSE_FROM) return 'dense';
+    if (bare) return count > FEW ? 'bareCrowded' : 'bareCompact';
     return count >= CROWDED_FROM || (width * height) / count < ROOM_FOR_LINES ? 'crowded' : 'compact';
   }
-  if (width >= COMPACT_WIDTH && height >= (count >= MANY ? FLAT_HEIGHT_MANY : FLAT_HEIGHT)) return 'wide';
+  const wideFrom = bare && count > FEW ? BARE_WIDTH.wide : COMPACT_WIDTH;
+  if (width >= wideFrom && height >= (count >= MANY ? FLAT_HEIGHT_MANY : FLAT_HEIGHT)) return 'wide';
   if (bare) return 'bare';
   if (width < COMPACT_WIDTH) return 'flatNarrow';
   return width < FLAT_TIGHT_WIDTH || height >= FLAT_HEIGHT ? 'flatTight' : 'flat';
@@ -103,6 +137,8 @@ const RADIUS_MAX: Readonly<Record<MarginName, number>> = {
   flatTight: 26,
   flatNarrow: 22,
   bare: 42,
+  bareCompact: 30,
+  bareCrowded: 24,
   compact: 30,
   crowded: 20,
   dense: 16,
@@ -125,12 +161,11 @@ export function ringPoint(ring: Pick<RingLayout, 'centre' | 'rx' | 'ry'>, angle:
 /** Lays `count` members out on a stage of `width` × `height` px. */
 export function layOutRing(count: number, width: number, height: number, { bare = false }: RingOptions = {}): RingLayout {
   const layout = marginOf(width, height, count, bare);
-  const tight = layout === 'crowded' || layout === 'dense';
+  const tight = layout === 'crowded' || layout === 'bareCrowded' || layout === 'dense';
   const small = layout.startsWith('flat') && (width * height) / Math.max(1, count) < ROOM_FOR_LINES;
-  const crowded =
-    tight || small || (layout === 'bare' && (height < BARE_LINES_HEIGHT ? count > FEW : width < COMPACT_WIDTH && count >= CROWDED_FROM));
-  const compact = tight || layout === 'compact';
-  const kind = { width, height, compact, crowded, flat: !compact && layout !== 'wide' };
+  const crowded = tight || small || (bare && (count >= CROWDED_FROM || (height < BARE_LINES_HEIGHT && count > FEW)));
+  const compact = tight || layout === 'compact' || layout === 'bareCompact';
+  const kind = { width, height, bare, compact, crowded, flat: !compact && layout !== 'wide' };
   const margin = MARGIN[layout];
   const wanted = Math.max(22, Math.min(width, height) * (count > 5 ? 0.066 : 0.08));
   const nodeRadius = round(Math.min(RADIUS_MAX[layout], wanted));

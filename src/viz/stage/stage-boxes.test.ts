@@ -8,7 +8,7 @@ import { chinese } from '#words/chinese.ts';
 import { english } from '#words/english.ts';
 import { touchedBy } from '#viz/stage/cut-path.ts';
 import { crownBox, discBox, LABEL_LINE, overlap, STAGE_TYPE, textBox, touchesDisc, type Box } from '#viz/stage/stage-boxes.ts';
-import { leastStageHeight } from '#viz/stage/ring-layout.ts';
+import { fittingScale, leastStageHeight } from '#viz/stage/ring-layout.ts';
 import { stageScene, type StageScene } from '#viz/stage/stage-scene.ts';
 import { sampleMember, sampleMembers } from '#viz/testing/samples.ts';
 
@@ -38,8 +38,8 @@ function boxesOf(scene: StageScene, bare: boolean, lines: readonly string[]): re
     ]),
     ...scene.clients.flatMap(({ client, place, label, characters }) => [
       { name: `client ${client.name}`, box: discBox(place, 10) },
-      { name: `client ${client.name} name`, box: textBox(label, 'you', type.line) },
-      ...(client.activity === undefined
+      { name: `client ${client.name} name`, box: textBox(label, 'you', bare ? type.name : type.line) },
+      ...(client.activity === undefined || characters === 0
         ? []
         : [
             {
@@ -60,7 +60,7 @@ function clashes(scene: StageScene, bare: boolean, lines: readonly string[]): re
       .filter(({ member, place, radius }) => !name.startsWith(`${member.name} `) && touchesDisc(box, place, radius + RING))
       .map(({ member }) => `${name} / disc of ${member.name}`),
   );
-  const tools = scene.ring.compact ? PHONE_TOOLS : undefined;
+  const tools = scene.ring.compact && !bare ? PHONE_TOOLS : undefined;
   const underTools = boxes
     .filter(({ box }) => tools !== undefined && box.top < tools.bottom && box.right > tools.left)
     .map(({ name }) => `${name} lies under the tools`);
@@ -143,6 +143,31 @@ describe.each([
       expect(clashes(sceneOf(count, width, height, { bare: true }), true, lines).join('\n')).toBe('');
     },
   );
+
+  // A lesson, a panel and the log each take a part of a projector: the stage may have any shape.
+  it.each([1, 2, 3, 4, 5, 7])('of %i members do not overlap for a room, whatever place the stage is scaled to', (count) => {
+    const found = new Set<string>();
+    for (let width = 500; width <= 1900; width += 70)
+      for (let height = 240; height <= 1000; height += 40) {
+        const scale = fittingScale(count, width, height, 2, { bare: true });
+        const [w, h] = [Math.floor(width / scale), Math.floor(height / scale)];
+        for (const clash of clashes(sceneOf(count, w, h, { bare: true }), true, lines)) found.add(`${w} × ${h}: ${clash}`);
+      }
+    expect([...found].join('\n')).toBe('');
+  });
+});
+
+it('beside a lesson a room finds the name of each member below it, and not inside the ring', () => {
+  const { members } = sceneOf(5, 327, 317, { bare: true });
+  for (const { label, place } of members.slice(1)) expect([label.x, label.y > place.y]).toEqual([place.x, true]);
+});
+
+it('a stage is scaled as little as its place demands', () => {
+  expect(fittingScale(3, 1230, 440, 2, { bare: true })).toBe(2);
+  expect(fittingScale(3, 1230, 360, 2, { bare: true })).toBe(1.85);
+  expect(fittingScale(5, 654, 640, 2, { bare: true })).toBe(2);
+  expect(fittingScale(3, 780, 330, 1)).toBe(1);
+  expect(fittingScale(5, 620, 200, 1)).toBe(0.75);
 });
 
 describe('the word of a cut', () => {

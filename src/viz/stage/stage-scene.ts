@@ -52,7 +52,7 @@ export function stageScene(
     return { ...shape, crown: crownPlace(ring, shape, others) };
   });
   const links = linkShapes(shapes, frame);
-  const clients = clientShapes(ring, shapes, frame.clients, options.bare ?? false);
+  const clients = clientShapes(ring, shapes, frame.clients);
   const [note] = links;
   const alike = links.length > NOTES_MAX && note !== undefined && links.every((link) => link.note === note.note);
   return {
