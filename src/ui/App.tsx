@@ -125,11 +125,24 @@ function Side(): JSX.Element {
   );
 }
 
+function Request(): JSX.Element {
+  return (
+    <Suspense fallback={<div className="card request-bar" />}>
+      <RequestBar />
+    </Suspense>
+  );
+}
+
+/** The tape. Before a room and inside another page the request form takes its place, so that the ring keeps its own. */
+function Foot(): JSX.Element {
+  return useView((state) => state.preferences.request && state.mode !== 'page') ? <Request /> : <TapeCard />;
+}
+
 /** The log and the request form, below the stage. */
 function Below(): JSX.Element | undefined {
   const words = useWords();
   const log = useView((state) => isPanelOpen(state, 'log'));
-  const request = useView((state) => state.preferences.request);
+  const request = useView((state) => state.preferences.request && state.mode === 'page');
   if (!log && !request) return undefined;
   return (
     <>
@@ -145,11 +158,7 @@ function Below(): JSX.Element | undefined {
       )}
       <div className="below">
         {log && <LogCard />}
-        {request && (
-          <Suspense fallback={<div className="card request-bar" />}>
-            <RequestBar />
-          </Suspense>
-        )}
+        {request && <Request />}
       </div>
     </>
   );
@@ -208,7 +217,7 @@ export function App(): JSX.Element {
         {side && <Side />}
       </main>
       <HintRow />
-      <TapeCard />
+      <Foot />
       <Overlays />
       <WordCard />
     </div>

@@ -3,16 +3,19 @@
 import type { JSX } from 'react';
 import { chooseHint, type Hint } from '#ui/hint-choice.ts';
 import { Invitation, isInvited, LessonButton } from '#ui/lesson/Invitation.tsx';
-import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
+import { useActions, usePage, useView, useWords } from '#ui/hooks/playground-context.ts';
 import { useNotice } from '#ui/Notices.tsx';
 import { Explained } from '#ui/words/Explained.tsx';
-import { isPanelOpen, type Panel } from '#ui/commands/panels.ts';
+import { bringStageIntoView, isPanelOpen, openPanel, type Panel } from '#ui/commands/panels.ts';
 import { CommandButton } from '#ui/commands/CommandButton.tsx';
 
 function useHintAction(): (hint: Hint) => void {
-  const actions = useActions();
+  const { playground } = usePage();
+  const { actions } = playground;
   const playing = useView((state) => state.frame?.playing ?? false);
   return ({ id, who }) => {
+    // A hint that opens a panel goes on to that.
+    bringStageIntoView();
     switch (id) {
       case 'put':
         actions.prefer({ request: true });
@@ -49,11 +52,10 @@ function useHintAction(): (hint: Hint) => void {
         actions.step();
         break;
       case 'log':
-        actions.prefer({ log: true });
-        actions.reach('log');
+        openPanel(playground, 'log');
         break;
       case 'terminal':
-        actions.prefer({ terminal: true });
+        openPanel(playground, 'terminal');
         actions.reach('terminal');
         break;
       case 'crashed':

@@ -8,6 +8,7 @@ import { DEFAULT_PROFILE, isFrom, profileOf, type Profile } from '#kernel/profil
 import { newLine, type NewClusterInput } from '#store/command-lines.ts';
 import { Dialog } from '#ui/Dialog.tsx';
 import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 const SIZES = [1, 3, 5, 7] as const;
 /** The default first. */
@@ -170,7 +171,10 @@ export function NewClusterDialog(): JSX.Element {
         </label>
         <MoreSettings forRelease={forRelease} more={more} change={(part) => setMore((now) => ({ ...now, ...part }))} />
         <p className="new-cluster-line">
-          <span className="prompt">$</span> <code>{newLine(input)}</code>
+          <span className="prompt">$</span>{' '}
+          <code>
+            <CommandLine line={newLine(input)} />
+          </code>
         </p>
         <button type="submit" className="button button-strong">
           {words.actions.start}

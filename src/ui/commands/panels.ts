@@ -1,4 +1,4 @@
-/** Which panels are open. On a narrow page one panel is open at a time beside the log. */
+/** Which panels are open. On a narrow page and before a room one panel is open at a time beside the log. */
 
 import type { Playground } from '#store/playground.ts';
 import type { PlaygroundState } from '#store/state.ts';
@@ -18,13 +18,26 @@ function bringIntoView(panel: Panel, narrow: boolean): void {
   if (panel === 'log' || narrow) opened?.scrollIntoView({ block: panel === 'log' ? 'nearest' : 'start' });
 }
 
-export function togglePanel({ store, actions }: Playground, panel: Panel): void {
+/** Where the page was scrolled to a panel, what was just done to the cluster is seen. */
+export function bringStageIntoView(): void {
+  document.querySelector('.stage-card')?.scrollIntoView({ block: 'nearest' });
+}
+
+export function togglePanel(playground: Playground, panel: Panel): void {
+  setPanel(playground, panel, !isPanelOpen(playground.store.getState(), panel));
+}
+
+export function openPanel(playground: Playground, panel: Panel): void {
+  setPanel(playground, panel, true);
+}
+
+function setPanel({ store, actions }: Playground, panel: Panel, opens: boolean): void {
   const narrow = window.matchMedia(NARROW).matches;
-  const opens = !isPanelOpen(store.getState(), panel);
+  const closesOther = opens && (narrow || store.getState().mode === 'room');
   if (opens) requestAnimationFrame(() => bringIntoView(panel, narrow));
   if (panel === 'log') actions.reach('log');
   if (store.getState().lesson !== undefined) actions.setLessonPanel(panel, opens);
   else if (panel === 'log') actions.prefer({ log: opens });
-  else if (panel === 'details') actions.prefer({ rail: opens, ...(narrow && opens ? { terminal: false } : {}) });
-  else actions.prefer({ terminal: opens, ...(narrow && opens ? { rail: false } : {}) });
+  else if (panel === 'details') actions.prefer({ rail: opens, ...(closesOther ? { terminal: false } : {}) });
+  else actions.prefer({ terminal: opens, ...(closesOther ? { rail: false } : {}) });
 }

@@ -4,6 +4,7 @@ import type { JSX, SubmitEvent } from 'react';
 import { ChoiceField, TextField } from '#ui/data/parts/TextField.tsx';
 import { useDataWords } from '#ui/data/parts/use-data.ts';
 import { useView } from '#ui/hooks/playground-context.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 const EVERYBODY = 'all';
 
@@ -112,7 +113,9 @@ export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.E
           required
         />
       </div>
-      <code className="line-preview">{loadLine(settings)}</code>
+      <code className="line-preview">
+        <CommandLine line={loadLine(settings)} />
+      </code>
     </form>
   );
 }

@@ -8,10 +8,23 @@ import { timeText } from '#incident/log/time.ts';
 import { doubtsOf, electionText } from '#words/incident-doubts.ts';
 import type { englishIncident } from '#words/learning/english-incident.ts';
 import { QuotedLines } from '#ui/incident/QuotedLines.tsx';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 /** A sentence in which what stands between backquotes is to be typed or looked up as it is. */
 function Sentence({ text }: { readonly text: string }): JSX.Element {
-  return <>{text.split('`').map((part, at) => (at % 2 === 1 ? <code key={at}>{part}</code> : part))}</>;
+  return (
+    <>
+      {text.split('`').map((part, at) =>
+        at % 2 === 1 ? (
+          <code key={at}>
+            <CommandLine line={part} />
+          </code>
+        ) : (
+          part
+        ),
+      )}
+    </>
+  );
 }
 
 interface ExplanationProps {

@@ -3,6 +3,7 @@
 import type { JSX } from 'react';
 import type { LessonView } from '#view/lesson.ts';
 import { useActions, useWords } from '#ui/hooks/playground-context.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 export function Loss({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
   const { lesson: words, names } = useWords();
@@ -28,7 +29,9 @@ function Way({ title, lines }: { readonly title: string; readonly lines: readonl
       <ol>
         {lines.map((line, i) => (
           <li key={i}>
-            <code>{line}</code>
+            <code>
+              <CommandLine line={line} />
+            </code>
           </li>
         ))}
       </ol>

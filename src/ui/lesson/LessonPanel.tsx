@@ -16,6 +16,7 @@ import { useNextLesson } from '#ui/lesson/use-heads.ts';
 import { LessonDecided } from '#ui/lesson/LessonDecided.tsx';
 import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
 import '#ui/lesson/lesson.css';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 const Turn = lazy(async () => ({ default: (await import('#ui/takeover/Turn.tsx')).Turn }));
 
@@ -150,7 +151,10 @@ function Answered({ heard }: Pick<LessonView, 'heard'>): JSX.Element | undefined
       {heard.map(({ client, line, answer, isError }, i) => (
         <div key={i}>
           <dt>
-            {client} <code>{line}</code>
+            {client}{' '}
+            <code>
+              <CommandLine line={line} />
+            </code>
           </dt>
           <dd data-error={isError}>{answer.trim()}</dd>
         </div>

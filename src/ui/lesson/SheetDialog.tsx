@@ -11,6 +11,7 @@ import { Sentence } from '#ui/lesson/Sentence.tsx';
 import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
 import { QrPicture } from '#ui/share/QrCode.tsx';
 import '#ui/lesson/sheet.css';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 const minutesOf = (beats: readonly SheetBeat[]): number =>
   Math.max(1, Math.round(beats.reduce((sum, { seconds }) => sum + seconds, 0) / 60));
@@ -41,7 +42,10 @@ function Row({ beat }: { readonly beat: SheetBeat }): JSX.Element {
       {beat.clicked !== undefined && <p>✓ {words.clickOn(beat.clicked)}</p>}
       {beat.way.length > 0 && (
         <p>
-          {words.way} <code>{beat.way.join('; ')}</code>
+          {words.way}{' '}
+          <code>
+            <CommandLine line={beat.way.join('; ')} />
+          </code>
         </p>
       )}
       {beat.because !== undefined && (

@@ -225,8 +225,13 @@ export function LogCard(): JSX.Element {
       <header className="one-row">
         <h2>{words.log.title}</h2>
         <p className="quiet">
-          <Explained text={leader === undefined ? words.log.explained : `${words.log.explained} · ${words.log.leaderKnows(leader)}`} />
+          <Explained text={words.log.explained} />
         </p>
+        {leader !== undefined && (
+          <p className="quiet">
+            <Explained text={words.log.leaderKnows(leader)} />
+          </p>
+        )}
       </header>
       {last < first && <p className="empty">{words.log.empty}</p>}
       <div className="log-body">

@@ -93,19 +93,21 @@ function History(): JSX.Element {
         <>
           <p className="quiet">{inspect.explained}</p>
           <OperationsDrawing scene={scene} clientOf={(client) => clientName(client, words)} titleOf={inspect.operation} />
-          <table className="visually-hidden">
-            <caption>{inspect.history}</caption>
-            <TableHead columns={[inspect.columns.client, inspect.columns.operation, inspect.columns.time]} />
-            <tbody>
-              {operations.map((operation) => (
-                <tr key={`${operation.client}#${operation.call}`}>
-                  <th scope="row">{clientName(operation.client, words)}</th>
-                  <td>{inspect.operation(operation)}</td>
-                  <td>{inspect.interval(operation.invokedAt, operation.returnedAt)}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
+          <div className="visually-hidden">
+            <table>
+              <caption>{inspect.history}</caption>
+              <TableHead columns={[inspect.columns.client, inspect.columns.operation, inspect.columns.time]} />
+              <tbody>
+                {operations.map((operation) => (
+                  <tr key={`${operation.client}#${operation.call}`}>
+                    <th scope="row">{clientName(operation.client, words)}</th>
+                    <td>{inspect.operation(operation)}</td>
+                    <td>{inspect.interval(operation.invokedAt, operation.returnedAt)}</td>
+                  </tr>
+                ))}
+              </tbody>
+            </table>
+          </div>
         </>
       )}
     </section>

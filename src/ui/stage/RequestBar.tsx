@@ -5,6 +5,7 @@ import type { RequestInput } from '#store/command-lines.ts';
 import type { RequestState } from '#store/state.ts';
 import { outputText } from '#store/terminal/terminal-history.ts';
 import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 type Method = RequestInput['method'];
 const METHODS: readonly Method[] = ['put', 'get', 'del', 'watch'];
@@ -26,7 +27,9 @@ function Answer({ request }: { readonly request: RequestState }): JSX.Element {
   return (
     <li className={`answer answer-${state}`}>
       <div className="answer-line">
-        <code>{request.line}</code>
+        <code>
+          <CommandLine line={request.line} />
+        </code>
         <span className="answer-state">{words.request[state]}</span>
         {output.busy && (
           <button
@@ -91,7 +94,7 @@ function RequestForm(): JSX.Element {
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     request(method === 'put' ? { method, key, value } : { method, key, prefix }, endpoint);
-    // Before a room and inside another page the form lies over the tape, and what comes of the request is to be seen.
+    // Before a room and inside another page the form has the place of the tape, and what comes of the request is to be seen.
     if (covers) prefer({ request: false });
   };
   return (

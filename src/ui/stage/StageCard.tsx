@@ -1,11 +1,11 @@
 /** The card of the stage: the drawing, its tools and legend, and the card of the chosen member. */
 
-import { lazy, Suspense, useEffect, useRef, type JSX } from 'react';
+import { lazy, Suspense, useEffect, useMemo, useRef, type JSX } from 'react';
 import { selectedMember } from '#view/selection.ts';
 import { CommandButton } from '#ui/commands/CommandButton.tsx';
 import { Legend } from '#ui/stage/Legend.tsx';
 import { MemberCard } from '#ui/member/MemberCard.tsx';
-import { leastStageHeight, type RingLayout } from '#viz/stage/ring-layout.ts';
+import { fittingScale, leastStageHeight, type RingLayout } from '#viz/stage/ring-layout.ts';
 import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
 import { boxInWindow } from '#ui/hooks/pointer-place.ts';
 import { Stage, useStageScene } from '#ui/stage/Stage.tsx';
@@ -110,12 +110,21 @@ function hasLegend({ width, centre, ry, nodeRadius }: RingLayout): boolean {
   return centre.y - ry - nodeRadius > LEGEND_HEIGHT || centre.x + 60 < width - LEGEND_ROOM;
 }
 
+/** By how much the stage is enlarged at most where it is scaled to its place: nobody scrolls there to see the ring. */
+const SCALE_MAX = { page: undefined, room: 2, embed: 1 } as const;
+
+/** The least height of the space-time diagram with two rows of tools, px. */
+const SPACE_TIME_HEIGHT = 218;
+
 export function StageCard(): JSX.Element {
   const words = useWords();
   const bare = useBare();
-  const [ref, size] = useSize<HTMLDivElement>();
-  const scene = useStageScene(size);
+  const [ref, place] = useSize<HTMLDivElement>();
   const count = useView((state) => state.frame?.members.length ?? 0);
+  const most = useView((state) => SCALE_MAX[state.mode]);
+  const zoom = most === undefined ? 1 : fittingScale(count, place.width, place.height, most, { bare });
+  const size = useMemo(() => ({ width: Math.floor(place.width / zoom), height: Math.floor(place.height / zoom) }), [place, zoom]);
+  const scene = useStageScene(size);
   const selected = useView((state) => selectedMember(state.selected));
   const choosing = useView((state) => state.choosing);
   const detailed = useView((state) => state.preferences.rail && state.preferences.railTab === 'member');
@@ -123,32 +132,35 @@ export function StageCard(): JSX.Element {
   const wanted = useView(({ preferences }) => (preferences.table ? 'table' : preferences.stage));
   // Sides are chosen on the ring.
   const view = choosing === undefined ? wanted : 'ring';
+  const minHeight = Math.max(leastStageHeight(count, size.width, { bare }), view === 'time' ? SPACE_TIME_HEIGHT : 0);
   return (
     <section
       className={`card stage-card${choosing === undefined ? '' : ' stage-choosing'}${bare ? ' stage-bare' : ''}`}
       aria-label={words.stage.title}
     >
       <WhatHappened />
-      <div className="stage-area" style={{ minHeight: leastStageHeight(count, size.width, { bare }) }} ref={ref}>
-        {scene === undefined && <p className="stage-empty">{words.loading}</p>}
-        {scene !== undefined && view === 'ring' && <Stage scene={scene} />}
-        {scene !== undefined && view === 'table' && (
-          <Suspense fallback={undefined}>
-            <RingTable />
-          </Suspense>
-        )}
-        {scene !== undefined && view === 'time' && (
-          <Suspense fallback={undefined}>
-            <SpaceTime size={size} />
-          </Suspense>
-        )}
-        <div className="one-row stage-top">
-          {choosing === undefined ? <Tools /> : <ChoosingBar chosen={choosing} />}
-          {scene !== undefined && view === 'ring' && hasLegend(scene.ring) && <Legend all={false} />}
+      <div className="stage-place" style={most === undefined ? { minHeight } : {}} ref={ref}>
+        <div className="stage-area" style={{ zoom }}>
+          {scene === undefined && <p className="stage-empty">{words.loading}</p>}
+          {scene !== undefined && view === 'ring' && <Stage scene={scene} />}
+          {scene !== undefined && view === 'table' && (
+            <Suspense fallback={undefined}>
+              <RingTable />
+            </Suspense>
+          )}
+          {scene !== undefined && view === 'time' && (
+            <Suspense fallback={undefined}>
+              <SpaceTime size={size} />
+            </Suspense>
+          )}
+          <div className="one-row stage-top">
+            {choosing === undefined ? <Tools /> : <ChoosingBar chosen={choosing} />}
+            {scene !== undefined && view === 'ring' && hasLegend(scene.ring) && <Legend all={false} />}
+          </div>
+          {scene !== undefined && shape !== undefined && choosing === undefined && view === 'ring' && !detailed && (
+            <MemberCard shape={shape} scene={scene} />
+          )}
         </div>
-        {scene !== undefined && shape !== undefined && choosing === undefined && view === 'ring' && !detailed && (
-          <MemberCard shape={shape} scene={scene} />
-        )}
       </div>
     </section>
   );

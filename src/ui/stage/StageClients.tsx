@@ -54,7 +54,7 @@ const Client = memo(function Client({ shape }: { readonly shape: ClientShape }):
         <text className="client-name" x={label.x} y={label.y} textAnchor={label.anchor}>
           {shortName(name, nameCharacters)}
         </text>
-        {client.activity !== undefined && (
+        {client.activity !== undefined && characters > 0 && (
           <text className="client-activity" x={label.x} y={label.y + 17} textAnchor={label.anchor}>
             {shortActivity(client.activity, characters)}
           </text>

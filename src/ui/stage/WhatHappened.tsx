@@ -8,6 +8,7 @@ import type { PlaygroundState } from '#store/state.ts';
 import type { Catalogue } from '#words/english.ts';
 import { instantText } from '#words/measure.ts';
 import { usePage, useWords } from '#ui/hooks/playground-context.ts';
+import { useFittingType } from '#ui/hooks/use-fitting-type.ts';
 import { NOTHING_TOLD, tell, type Event } from '#ui/stage/newest-event.ts';
 import { Explained } from '#ui/words/Explained.tsx';
 
@@ -44,11 +45,13 @@ function sentence(event: Event, words: Catalogue): string {
 export function WhatHappened(): JSX.Element {
   const words = useWords();
   const event = useNewestEvent();
+  const text = event === undefined ? '' : sentence(event, words);
+  const ref = useFittingType(text, 'what-happened-long');
   return (
-    <p className="what-happened" aria-label={words.told.label}>
+    <p ref={ref} className="what-happened" aria-label={words.told.label}>
       {event !== undefined && (
         <>
-          <Explained text={sentence(event, words)} /> <span className="what-happened-at">{instantText(event.at)} s</span>
+          <Explained text={text} /> <span className="what-happened-at">{instantText(event.at)} s</span>
         </>
       )}
     </p>

@@ -5,6 +5,7 @@ import type { BreakpointView } from '#view/breakpoint.ts';
 import { instantText } from '#words/measure.ts';
 import { Dialog } from '#ui/Dialog.tsx';
 import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 /** Conditions to begin with, in the language of `play until`. */
 const IDEAS = ['not leader', 'leader', 'term > 3', 'commit >= 10 on all', 'alive <= 1'] as const;
@@ -23,7 +24,9 @@ function BreakpointRow({ breakpoint }: { readonly breakpoint: BreakpointView }):
             enableBreakpoint(id, event.target.checked);
           }}
         />
-        <code>{condition}</code>
+        <code>
+          <CommandLine line={condition} />
+        </code>
       </label>
       <span className="quiet">
         {words.views.hits(hits)}

@@ -1,6 +1,7 @@
-import { Fragment, useState, type JSX } from 'react';
+import { useState, type JSX } from 'react';
 import { CopyIcon } from '#ui/CopyIcon.tsx';
 import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 /** The line that the last click stood for, and what it said if it failed. */
 export function LastCommand(): JSX.Element | undefined {
@@ -16,13 +17,7 @@ export function LastCommand(): JSX.Element | undefined {
       </span>
       {/* It scrolls where it is longer than its place, so the keyboard must reach it. */}
       <code tabIndex={0}>
-        {last.line.split(' ').map((word, at) => (
-          // A line breaks between words; inside one only if that is longer than the place.
-          <Fragment key={at}>
-            {at > 0 && ' '}
-            <span>{word}</span>
-          </Fragment>
-        ))}
+        <CommandLine line={last.line} />
       </code>
       <button
         type="button"

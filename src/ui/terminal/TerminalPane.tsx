@@ -10,6 +10,7 @@ import { KeyBar } from '#ui/terminal/KeyBar.tsx';
 import { StandingTime } from '#ui/terminal/StandingTime.tsx';
 import { TerminalAnnouncer } from '#ui/terminal/TerminalAnnouncer.tsx';
 import { useTyping, type Typing } from '#ui/terminal/use-typing.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 function Line({ line, clicked }: { readonly line: TerminalLine; readonly clicked: string }): JSX.Element {
   if (line.kind === 'output' || line.kind === 'error')
@@ -21,7 +22,7 @@ function Line({ line, clicked }: { readonly line: TerminalLine; readonly clicked
   return (
     <div className={`tline tline-${line.kind}`}>
       <span className="prompt">{line.prompt} </span>
-      {line.text}
+      <CommandLine line={line.text} />
       {line.kind === 'click' && <span className="quiet"> # {clicked}</span>}
     </div>
   );

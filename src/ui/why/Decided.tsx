@@ -10,6 +10,7 @@ import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
 import { worthReading } from '#ui/why/worth-reading.ts';
 import '#ui/why/decided.css';
 import { TableHead } from '#ui/TableHead.tsx';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 type Decided = Extract<DecidedAnswer, { readonly type: 'decided' }>;
 
@@ -42,7 +43,9 @@ function Step({ step }: { readonly step: DecidedStep }): JSX.Element {
       <p>
         <strong>{commands.length > 0 ? words.byCommand(at) : words.byChance(at)}</strong>{' '}
         {commands.map((line) => (
-          <code key={line}>{line}</code>
+          <code key={line}>
+            <CommandLine line={line} />
+          </code>
         ))}
         {all.clauses(
           facts.map((item) => {
@@ -75,20 +78,22 @@ function Curves({ curves }: Pick<Decided, 'curves'>): JSX.Element {
         ))}
       </ul>
       {curves.map(({ line, points }) => (
-        <table key={line} className="visually-hidden">
-          <caption>{words.lines[line]}</caption>
-          <TableHead columns={[words.columns.at, words.columns.share]} />
-          <tbody>
-            {points.map(({ at, yes, of }) => (
-              <tr key={at}>
-                <th scope="row">{instantText(at)} s</th>
-                <td>
-                  {yes}/{of}
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <div key={line} className="visually-hidden">
+          <table>
+            <caption>{words.lines[line]}</caption>
+            <TableHead columns={[words.columns.at, words.columns.share]} />
+            <tbody>
+              {points.map(({ at, yes, of }) => (
+                <tr key={at}>
+                  <th scope="row">{instantText(at)} s</th>
+                  <td>
+                    {yes}/{of}
+                  </td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </div>
       ))}
     </>
   );

@@ -16,6 +16,7 @@ import { Unbroken } from '#ui/Unbroken.tsx';
 import { useLater } from '#ui/hooks/use-later.ts';
 import { FEED_GROUPS, filterFeed, isFiltering, NO_FILTER, type FeedFilter } from '#ui/why/feed-filter.ts';
 import { worthReading } from '#ui/why/worth-reading.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 /** Sentences on the page at most. */
 const SHOWN_MAX = 200;
@@ -43,7 +44,13 @@ const Sentence = memo(function Sentence({ item, words, mark }: SentenceProps): J
       <span className="event-text">
         <strong>{name}</strong>
         {words.space(name, text)}
-        {item.fact.type === 'command' ? <code>{text}</code> : <Unbroken text={text} />}
+        {item.fact.type === 'command' ? (
+          <code>
+            <CommandLine line={text} />
+          </code>
+        ) : (
+          <Unbroken text={text} />
+        )}
         {rule !== undefined && <small>{rule}</small>}
         {related !== undefined && <small className="event-related">{related}</small>}
       </span>

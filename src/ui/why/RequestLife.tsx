@@ -52,37 +52,39 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
       </p>
       <RequestLifeDrawing scene={scene} nameOf={words.stage} markOf={markOf} focused={focused} onChoose={choose} />
       <p className="quiet life-legend">{words.decisive}</p>
-      <table className="visually-hidden">
-        <caption>{words.title}</caption>
-        <TableHead columns={[words.columns.stage, words.columns.time, words.columns.took]} />
-        <tbody ref={body} onKeyDown={onKeyDown}>
-          {life.stages.map((stage, place) => (
-            <tr key={place}>
-              <th scope="row">
-                <button
-                  type="button"
-                  tabIndex={place === at ? 0 : -1}
-                  aria-pressed={stage.event === selected}
-                  onFocus={() => {
-                    setActive(place);
-                    setFocused(place);
-                  }}
-                  onBlur={() => {
-                    setFocused(undefined);
-                  }}
-                  onClick={() => {
-                    choose(stage);
-                  }}
-                >
-                  {words.stage(stage)}
-                </button>
-              </th>
-              <td>{words.stageTime(stage.from, stage.to)}</td>
-              <td>{stage.lost ? words.lost : stage.to === undefined ? '…' : durationText(stage.to - stage.from)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <div className="visually-hidden">
+        <table>
+          <caption>{words.title}</caption>
+          <TableHead columns={[words.columns.stage, words.columns.time, words.columns.took]} />
+          <tbody ref={body} onKeyDown={onKeyDown}>
+            {life.stages.map((stage, place) => (
+              <tr key={place}>
+                <th scope="row">
+                  <button
+                    type="button"
+                    tabIndex={place === at ? 0 : -1}
+                    aria-pressed={stage.event === selected}
+                    onFocus={() => {
+                      setActive(place);
+                      setFocused(place);
+                    }}
+                    onBlur={() => {
+                      setFocused(undefined);
+                    }}
+                    onClick={() => {
+                      choose(stage);
+                    }}
+                  >
+                    {words.stage(stage)}
+                  </button>
+                </th>
+                <td>{words.stageTime(stage.from, stage.to)}</td>
+                <td>{stage.lost ? words.lost : stage.to === undefined ? '…' : durationText(stage.to - stage.from)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
     </div>
   );
 }

@@ -15,6 +15,7 @@ import { askedOutcome, outcomeAt } from '#ui/why/asked-outcome.ts';
 import { AskDecided } from '#ui/why/Decided.tsx';
 import { useWhyWords } from '#ui/why/why-words.ts';
 import '#ui/member/inspector.css';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 /** What choosing a reason selects. */
 function selectionOf({ fact, event, at }: WhyReason): Selection | undefined {
@@ -30,7 +31,9 @@ function Text({ reason }: { readonly reason: WhyReason }): JSX.Element {
       {code !== undefined && (
         <>
           {' '}
-          <code>{code}</code>
+          <code>
+            <CommandLine line={code} />
+          </code>
         </>
       )}
       {rule !== undefined && <small>{rule}</small>}

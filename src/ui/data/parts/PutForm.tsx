@@ -6,6 +6,7 @@ import type { DataView } from '#view/data/data-view.ts';
 import { utf8, type Bytes } from '#kernel/bytes.ts';
 import { ChoiceField, TextField } from '#ui/data/parts/TextField.tsx';
 import { useData, useDataMember, useDataWords, useFlags, useLines } from '#ui/data/parts/use-data.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 interface PutFormProps {
   readonly view: DataView;
@@ -78,7 +79,9 @@ export function PutForm({ view, known, lease: firstLease = known?.lease ?? '', o
           {words.keys.put}
         </button>
       </div>
-      <code className="line-preview">{line}</code>
+      <code className="line-preview">
+        <CommandLine line={line} />
+      </code>
     </form>
   );
 }

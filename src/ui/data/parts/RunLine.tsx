@@ -5,6 +5,7 @@ import { outputText } from '#store/terminal/terminal-history.ts';
 import type { RunState } from '#store/data-state.ts';
 import { useDataWords } from '#ui/data/parts/use-data.ts';
 import { useActions } from '#ui/hooks/playground-context.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 /** Characters of output that are shown. */
 const SHOWN_MAX = 4000;
@@ -19,7 +20,9 @@ export function RunLine({ run, quiet = false }: { readonly run: RunState | undef
   return (
     <section className={`run run-${state}`} aria-label={words.lastLine}>
       <div className="run-line">
-        <code>{run.line}</code>
+        <code>
+          <CommandLine line={run.line} />
+        </code>
         <span className="run-state" role="status">
           {state === 'failed' ? words.run.failed(code) : words.run[state]}
         </span>

@@ -11,6 +11,7 @@ import { TextField } from '#ui/data/parts/TextField.tsx';
 import { useData, useDataMember, useDataWords, useFlags, useLines } from '#ui/data/parts/use-data.ts';
 import { useNow } from '#ui/hooks/use-now.ts';
 import { useActions, useView } from '#ui/hooks/playground-context.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 const MICROS = 1_000_000;
 
@@ -137,7 +138,9 @@ export function LeasesView(): JSX.Element {
                 {words.leases.grant}
               </button>
             </div>
-            <code className="line-preview">{line}</code>
+            <code className="line-preview">
+              <CommandLine line={line} />
+            </code>
           </form>
         </Fold>
       )}

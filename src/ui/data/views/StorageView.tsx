@@ -12,6 +12,7 @@ import { sizeText } from '#ui/data/parts/size-text.ts';
 import { CheckField, TextField } from '#ui/data/parts/TextField.tsx';
 import { useData, useDataMember, useDataWords, useFlags, useLines } from '#ui/data/parts/use-data.ts';
 import { useNow } from '#ui/hooks/use-now.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 function Busy({ until }: { readonly until: number }): JSX.Element {
   const words = useDataWords();
@@ -149,7 +150,9 @@ export function StorageView(): JSX.Element {
               {words.storage.compact}
             </button>
           </div>
-          <code className="line-preview">{line}</code>
+          <code className="line-preview">
+            <CommandLine line={line} />
+          </code>
         </form>
       )}
       {shell && (

@@ -7,6 +7,7 @@ import { MemberSelect } from '#ui/data/parts/MemberSelect.tsx';
 import { RunLine } from '#ui/data/parts/RunLine.tsx';
 import { TextField } from '#ui/data/parts/TextField.tsx';
 import { useData, useDataMember, useDataWords, useLines, useFlags } from '#ui/data/parts/use-data.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 const word = (text: string): string => shellWord(utf8(text));
 const INDENT_PX = 16;
@@ -61,7 +62,9 @@ export function V2View(): JSX.Element {
             {words.v2.put}
           </button>
         </div>
-        <code className="line-preview">{line}</code>
+        <code className="line-preview">
+          <CommandLine line={line} />
+        </code>
       </form>
       {answer?.error !== undefined && <p className="data-error">{answer.error}</p>}
       {answer !== undefined && answer.error === undefined && (

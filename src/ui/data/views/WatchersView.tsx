@@ -11,6 +11,7 @@ import { CheckField, TextField } from '#ui/data/parts/TextField.tsx';
 import { useData, useDataWords, useLines } from '#ui/data/parts/use-data.ts';
 import { ValueDiff } from '#ui/data/parts/ValueDiff.tsx';
 import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
+import { CommandLine } from '#ui/words/CommandLine.tsx';
 
 const EVENTS_MAX = 20;
 const ENDED_MAX = 5;
@@ -79,7 +80,11 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
           aria-label={words.watchers.states[watcher.state]}
         />
       )}
-      {watcher.line !== '' && <code className="line-preview">{watcher.line}</code>}
+      {watcher.line !== '' && (
+        <code className="line-preview">
+          <CommandLine line={watcher.line} />
+        </code>
+      )}
       <Told watcher={watcher} />
     </li>
   );
@@ -136,7 +141,9 @@ function WatchForm(): JSX.Element {
           {words.watchers.start}
         </button>
       </div>
-      <code className="line-preview">{line}</code>
+      <code className="line-preview">
+        <CommandLine line={line} />
+      </code>
     </form>
   );
 }
