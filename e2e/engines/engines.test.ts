@@ -40,7 +40,7 @@ async function travel(open: OpenBrowser, tell: (line: string) => void): Promise<
 
 test.describe('the main journey', () => {
   for (const { name, find } of ENGINES) {
-    test(`in ${name}: leader, put, kill, cut, heal, terminal, link, and coming back`, async () => {
+    test(`in ${name}: leader, put, kill, cut, heal, terminal, link, layouts, and coming back`, async () => {
       let open: OpenBrowser | undefined;
       let missing = '';
       try {

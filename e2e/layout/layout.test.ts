@@ -32,8 +32,8 @@ function standing(nodes: number): string {
 const FEW = standing(3);
 const MANY = standing(5);
 
-async function open(page: Page, link: string): Promise<void> {
-  await page.goto(`./#${link}`);
+async function open(page: Page, link: string, query = ''): Promise<void> {
+  await page.goto(`./${query}#${link}`);
   await expect(page.locator('.tape-slider[aria-valuetext^="3.000"]')).toBeVisible({ timeout: 60_000 });
 }
 
@@ -66,6 +66,8 @@ for (const [width, height] of SIZES) {
         for (const keys of OPEN) {
           await press(page, keys);
           await expectNoFaults(page, `${language}, open: ${keys}`);
+          // A phone has its legend in the help.
+          if (width > 1000 && !/[va]/.test(keys)) await expect(page.locator('.stage-top > .legend'), keys).toBeInViewport({ ratio: 1 });
           await press(page, keys.replaceAll(/[let]/g, ''));
           await closePanels(page);
         }
@@ -93,23 +95,91 @@ test('a window that is made low shows the whole ring and the log of every member
   await expect(page.getByRole('region', { name: 'Stage' })).toBeInViewport({ ratio: 1 });
 });
 
-for (const [width, height] of [
-  [1280, 800],
-  [1440, 900],
-] as const) {
-  test.describe(`a room that looks at ${width} × ${height}`, () => {
-    test.use({ viewport: { width, height } });
+test('the safety panel, a typed line and the card of a member fit a low window', async ({ page, playground }) => {
+  await page.setViewportSize({ width: 1280, height: 600 });
+  await open(page, FEW);
+  await press(page, 'e');
+  await page.getByRole('tab', { name: 'Safety' }).click();
+  await expect(page.getByRole('table')).toHaveCount(1);
+  await expectNoFaults(page, 'safety');
+  await press(page, 'e');
+  await playground.type(`echo ${Array.from({ length: 12 }, (_, at) => `--key-${'x'.repeat(at)}`).join(' ')} > /dev/null`);
+  await expect(playground.output).toContainText('/dev/null');
+  await expectNoFaults(page, 'a line');
+  await press(page, 't');
+  await page.setViewportSize({ width: 853, height: 400 });
+  await press(page, '1');
+  const details = page.locator('.member-card').getByRole('button', { name: 'Details' });
+  await details.focus();
+  await expect(details).toBeInViewport({ ratio: 0.9 });
+  await expect(page.locator('.member-card')).toBeInViewport({ ratio: 1 });
+});
 
-    for (const [members, link] of Object.entries({ three: FEW, five: MANY })) {
-      test(`sees the whole ring of ${members}, whatever else is open`, async ({ page }) => {
-        await open(page, link);
-        await press(page, 'w');
-        await expect(page.locator('.room-leave')).toBeVisible();
-        await expectNoFaults(page, 'the ring');
-        await press(page, 'l');
-        await expect(page.locator('.log-card')).toHaveCount(1);
-        await expectNoFaults(page, 'the ring and the log');
-      });
+test('on a phone each hint leads to where its result is', async ({ page, playground }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  // Its leader is etcd-3, so the line of a put names an endpoint and takes two rows.
+  await playground.openCluster(7);
+  const next = page.getByRole('region', { name: 'What to do next' });
+  await next.getByRole('button', { name: 'Not now' }).click();
+  await next.getByRole('button', { name: 'Put a key' }).click();
+  await expect(playground.answers.getByText('OK')).toBeInViewport({ ratio: 0.9 });
+  await next.getByRole('button', { name: 'Show the logs' }).click();
+  await expect(page.locator('.log-card')).toBeInViewport({ ratio: 0.9 });
+  await next.getByRole('button', { name: /^Kill/ }).click();
+  await expect(page.getByRole('region', { name: 'Stage' })).toBeInViewport({ ratio: 0.9 });
+});
+
+const PROJECTORS = [
+  [1280, 800],
+  [1280, 720],
+  [1024, 768],
+  [1440, 900],
+] as const;
+/** The first is the size that “Share” proposes. */
+const FRAMES = [
+  [800, 520],
+  [800, 600],
+  [640, 480],
+  [1000, 400],
+  [360, 520],
+] as const;
+
+/** Opens each in each size, and closes it again. */
+async function walk(page: Page, sizes: readonly (readonly [number, number])[], opened: Readonly<Record<string, string>>): Promise<void> {
+  for (const [width, height] of sizes) {
+    await page.setViewportSize({ width, height });
+    await expectNoFaults(page, `${width} × ${height}`);
+    for (const [key, part] of Object.entries(opened)) {
+      await press(page, key);
+      await expect(page.locator(part)).toHaveCount(1);
+      await expectNoFaults(page, `${width} × ${height}, open: ${key}`);
+      await press(page, key);
     }
+  }
+}
+
+for (const [members, link] of Object.entries({ three: FEW, five: MANY })) {
+  test(`a room sees the whole ring of ${members}, whatever else is open`, async ({ page }) => {
+    await open(page, link);
+    await press(page, 'w');
+    await expect(page.locator('.room-leave')).toBeVisible();
+    await walk(page, PROJECTORS, { l: '.log-card', n: '.request-form', e: '.why-answer', t: '.terminal' });
+  });
+
+  test(`inside another page the whole ring of ${members} is seen, whatever its size`, async ({ page }) => {
+    await open(page, link, '?embed');
+    await walk(page, FRAMES, { n: '.request-form' });
+  });
+}
+
+for (const [scenario, part] of Object.entries({ 'two-leaders': '.cut', 'log-truncated': '.log-card' })) {
+  test(`a room sees every member of the scenario ${scenario} with its name, beside what is said of it`, async ({ page }) => {
+    await page.goto(`./?lesson=${scenario}&beat=2`);
+    await expect(page.locator('.lesson-next')).toBeEnabled({ timeout: 60_000 });
+    await press(page, 'w');
+    await expect(page.locator('.room-leave')).toBeVisible();
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await expect(page.locator(part).first()).toBeInViewport({ ratio: 0.9 });
+    await walk(page, PROJECTORS, {});
   });
 }

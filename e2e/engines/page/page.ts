@@ -9,6 +9,13 @@ import type { Told } from '../journey-server.ts';
 /** What was on the first page when it was left; kept for when the browser builds it anew. */
 const LEFT = 'left';
 
+const SIZES = [
+  [1024, 730],
+  [1280, 600],
+  [853, 400],
+  [390, 844],
+] as const;
+
 const parameters = new URLSearchParams(location.search);
 const visitor = new Visitor();
 
@@ -47,6 +54,16 @@ async function terminal(): Promise<void> {
   await visitor.type('etcdctl get foo');
   await visitor.reads('[aria-label="Terminal output"]', /^bar$/m);
   await step('terminal');
+}
+
+/** Engines lay the same rules out differently: the crowded windows, with log, request form and a notice. */
+async function layouts(): Promise<void> {
+  await visitor.press('Terminal');
+  await visitor.reads('.notice', BACK);
+  await visitor.reads('.request-form', /Send/);
+  await visitor.reads('.log-card', /Log/);
+  for (const [width, height] of SIZES) await visitor.fits(width, height);
+  await step('layouts');
 }
 
 async function link(run: string): Promise<void> {
@@ -99,6 +116,7 @@ async function go(): Promise<void> {
   await terminal();
   await link(run);
   await stored(run);
+  await layouts();
   sessionStorage.setItem(LEFT, 'yes');
   location.assign(`./${location.search}&elsewhere`);
 }

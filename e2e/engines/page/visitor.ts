@@ -3,6 +3,8 @@
  * shows.
  */
 
+import { faultsOf } from '../../support/page-faults.ts';
+
 const LOOK_MILLIS = 50;
 /** Against what hangs; a busy machine may take many times what a quiet one does. */
 const LIMIT_MILLIS = 60_000;
@@ -86,6 +88,20 @@ export class Visitor {
 
   async choose(member: string): Promise<void> {
     (await this.member(member, /./)).dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  }
+
+  /** Waits until nothing is cut off or covered in a window of that size, px. */
+  async fits(width: number, height: number): Promise<void> {
+    Object.assign(this.#frame.style, { width: `${width}px`, height: `${height}px` });
+    const view = this.#document.defaultView;
+    if (view === null) throw new Error('the frame has no window');
+    await this.until(`a window of ${width} × ${height}`, () => view.innerWidth === width && view.innerHeight === height);
+    // The drawings follow their new size.
+    await new Promise((resolve) => view.requestAnimationFrame(() => view.requestAnimationFrame(resolve)));
+    let faults: readonly string[] = [];
+    await this.until('a whole layout', () => (faults = faultsOf({ fits: true }, view)).length === 0).catch(() => {
+      throw new Error(`at ${width} × ${height}: ${faults.join('; ')}`);
+    });
   }
 
   /** Types a line into the terminal. */
