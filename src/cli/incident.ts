@@ -44,7 +44,7 @@ class Refused extends Error {}
 
 const told = (problem: LogProblem): string => {
   if (problem.type !== 'no-log') return problemText(problem);
-  return `no log of etcd${problem.kind === undefined ? '' : `: it looks like ${kindText(problem.kind)}`}`;
+  return `not an etcd log${problem.kind === undefined ? '' : `: it looks like ${kindText(problem.kind)}`}`;
 };
 
 interface Named {

@@ -35,7 +35,7 @@ function judge(file: string, { model, initial }: Wanted): { readonly lines: read
   if (judged.type === 'error') {
     const given = whatIs(bytes);
     const isOther = given.type === 'other' && given.kind !== 'history' && given.kind !== 'data';
-    throw new Error(isOther ? `no history: it looks like ${kindText(given.kind)}` : `line ${judged.line}: ${judged.message}`);
+    throw new Error(isOther ? `not a history: it looks like ${kindText(given.kind)}` : `line ${judged.line}: ${judged.message}`);
   }
   const { verdict, operations } = judged;
   switch (verdict.type) {

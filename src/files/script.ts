@@ -15,5 +15,5 @@ export function readScript(file: Bytes, { lessons }: { readonly lessons: boolean
   if (given.type === 'script' || (lessons && given.type === 'lesson')) return { type: 'ok', text: given.text };
   if (given.type === 'problem') return { type: 'error', message: problemText(given.problem) };
   const kind = given.type === 'other' ? kindText(given.kind) : given.type === 'run' ? 'a saved run, which the page opens' : 'a lesson';
-  return { type: 'error', message: `no scenario: it looks like ${kind}` };
+  return { type: 'error', message: `not a scenario: it looks like ${kind}` };
 }
