@@ -164,6 +164,9 @@ for (const [members, link] of Object.entries({ three: FEW, five: MANY })) {
     await press(page, 'w');
     await expect(page.locator('.room-leave')).toBeVisible();
     await walk(page, PROJECTORS, { l: '.log-card', n: '.request-form', e: '.why-answer', t: '.terminal' });
+    await press(page, 'p');
+    await expect(page.locator('.choosing')).toBeVisible();
+    await walk(page, PROJECTORS, {});
   });
 
   test(`inside another page the whole ring of ${members} is seen, whatever its size`, async ({ page }) => {

@@ -138,7 +138,8 @@ export function StageCard(): JSX.Element {
       className={`card stage-card${choosing === undefined ? '' : ' stage-choosing'}${bare ? ' stage-bare' : ''}`}
       aria-label={words.stage.title}
     >
-      <WhatHappened />
+      {/* A bare stage keeps no room for tools. */}
+      {bare && choosing !== undefined ? <ChoosingBar chosen={choosing} /> : <WhatHappened />}
       <div className="stage-place" style={most === undefined ? { minHeight } : {}} ref={ref}>
         <div className="stage-area" style={{ zoom }}>
           {scene === undefined && <p className="stage-empty">{words.loading}</p>}
@@ -154,7 +155,7 @@ export function StageCard(): JSX.Element {
             </Suspense>
           )}
           <div className="one-row stage-top">
-            {choosing === undefined ? <Tools /> : <ChoosingBar chosen={choosing} />}
+            {choosing === undefined ? <Tools /> : !bare && <ChoosingBar chosen={choosing} />}
             {scene !== undefined && view === 'ring' && hasLegend(scene.ring) && <Legend all={false} />}
           </div>
           {scene !== undefined && shape !== undefined && choosing === undefined && view === 'ring' && !detailed && (

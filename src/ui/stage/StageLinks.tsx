@@ -144,7 +144,17 @@ export const StageLinks = memo(function StageLinks({ scene }: { readonly scene: 
       ))}
       {scene.everyLink !== '' && (
         <text className="link-note link-note-all" x={ring.centre.x} y={ring.centre.y + 5}>
-          {words.stage.everyLink(scene.everyLink)}
+          {/* Between the names of a narrow ring there is room for half of it. */}
+          {ring.compact ? (
+            <>
+              <tspan dy={-9}>{words.stage.everyLink('')}</tspan>
+              <tspan x={ring.centre.x} dy={18}>
+                {scene.everyLink}
+              </tspan>
+            </>
+          ) : (
+            words.stage.everyLink(scene.everyLink)
+          )}
         </text>
       )}
     </g>

@@ -3,7 +3,7 @@
 import { memo, type JSX, type KeyboardEvent } from 'react';
 import { selectedMember } from '#view/selection.ts';
 import { MemberDrawing } from '#viz/stage/MemberDrawing.tsx';
-import { LABEL_LINE } from '#viz/stage/stage-boxes.ts';
+import { keptOnStage, LABEL_LINE, STAGE_TYPE } from '#viz/stage/stage-boxes.ts';
 import type { StageScene } from '#viz/stage/stage-scene.ts';
 import type { MemberShape } from '#viz/stage/stage-shape.ts';
 import { useNow } from '#ui/hooks/use-now.ts';
@@ -16,11 +16,22 @@ interface MemberButtonProps {
   readonly shape: MemberShape;
   /** Only its name fits. */
   readonly crowded: boolean;
+  /** Of the stage, px. */
+  readonly width: number;
+  /** Size of the type of its faults, px. */
+  readonly faultType: number;
   readonly pressed: boolean;
   readonly onOtherSide: boolean;
 }
 
-const MemberButton = memo(function MemberButton({ shape, crowded, pressed, onOtherSide }: MemberButtonProps): JSX.Element {
+const MemberButton = memo(function MemberButton({
+  shape,
+  crowded,
+  width,
+  faultType,
+  pressed,
+  onOtherSide,
+}: MemberButtonProps): JSX.Element {
   const words = useWords();
   const { member, place, label, radius } = shape;
   const { pick, cut } = useActions();
@@ -71,7 +82,7 @@ const MemberButton = memo(function MemberButton({ shape, crowded, pressed, onOth
       ))}
       {faults !== '' && (
         <text className="member-faults" x={label.x} y={label.y + (status.length + 1) * LABEL_LINE - 1} textAnchor={label.anchor}>
-          {faults}
+          {keptOnStage(faults, label, faultType, width)}
         </text>
       )}
     </g>
@@ -81,13 +92,22 @@ const MemberButton = memo(function MemberButton({ shape, crowded, pressed, onOth
 export function StageMembers({ scene }: { readonly scene: StageScene }): JSX.Element {
   const selected = useView((state) => selectedMember(state.selected));
   const choosing = useView((state) => state.choosing);
+  const { ring } = scene;
   return (
     <>
       {scene.members.map((shape) => {
         const { name } = shape.member;
         const chosen = choosing?.includes(name) ?? false;
         return (
-          <MemberButton key={name} shape={shape} crowded={scene.ring.crowded} pressed={selected === name || chosen} onOtherSide={chosen} />
+          <MemberButton
+            key={name}
+            shape={shape}
+            crowded={ring.crowded}
+            width={ring.width}
+            faultType={STAGE_TYPE[ring.bare ? 'bare' : 'page'].fault}
+            pressed={selected === name || chosen}
+            onOtherSide={chosen}
+          />
         );
       })}
     </>

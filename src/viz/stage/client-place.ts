@@ -71,7 +71,7 @@ function edgePlaces(ring: RingLayout, shapes: readonly MemberShape[], clients: r
 function clientPlaces(ring: RingLayout, count: number): readonly Point[] {
   if (ring.compact)
     return Array.from({ length: count }, (_, at) => ({
-      x: round(count < ROW_MIN ? (ring.width * (at + 0.5)) / count - 20 * count : (ring.width * at) / count + ROW.left),
+      x: round(count < ROW_MIN ? (ring.width * (at + 0.5)) / count - 20 * count : ((ring.width - ROW.left) * at) / count + ROW.left),
       y: ring.height - 24,
     }));
   const x = ring.centre.x - ring.rx - ring.nodeRadius - 250;
@@ -107,7 +107,7 @@ function charactersOf(label: LabelPlace, ring: RingLayout, shapes: readonly Memb
   const isFree = (characters: number): boolean => {
     const box = textBox(at, 'x'.repeat(characters), ring.bare ? STAGE_TYPE.bare.line : ACTIVITY_TYPE);
     return (
-      box.right <= ring.width &&
+      box.right <= ring.width - 4 &&
       !others.some((other) => overlap(box, clientBox(other))) &&
       shapes.every((shape) => {
         const crown = crownBox({ x: shape.place.x + shape.crown.x, y: shape.place.y + shape.crown.y });

@@ -64,6 +64,8 @@ const FEW = 3;
 const BARE_HEIGHT = 190;
 /** From here on more members have room for what they are, too. */
 const BARE_LINES_HEIGHT = 225;
+/** The same where that stands below them. */
+const BARE_COMPACT_LINES_HEIGHT = 440;
 
 /** The least height (px) of a stage on which nothing lies over something else. */
 export function leastStageHeight(count: number, width: number, { bare = false }: RingOptions = {}): number {
@@ -76,7 +78,7 @@ export function leastStageHeight(count: number, width: number, { bare = false }:
  * The least width (px) of a bare stage: a flat one of few, more and many members, a compact one, and a wide one of more
  * than few.
  */
-const BARE_WIDTH = { few: 410, more: 450, many: 480, compact: 320, wide: 720 } as const;
+const BARE_WIDTH = { few: 410, more: 470, many: 500, compact: 320, wide: 720 } as const;
 /** The least width (px) of a stage with tools. */
 const LEAST_WIDTH = 298;
 
@@ -106,8 +108,10 @@ const MARGIN = {
   flat: { top: 34, right: 170, bottom: 22, left: 250 },
   // Narrow and low: the clients stand in the corners.
   flatNarrow: { top: 78, right: 126, bottom: 18, left: 126 },
-  bare: { top: 34, right: 112, bottom: 18, left: 112 },
-  bareCompact: { top: 34, right: 26, bottom: 114, left: 26 },
+  // A phone's is narrower, and has the type of a page.
+  bareNarrow: { top: 34, right: 112, bottom: 18, left: 112 },
+  bare: { top: 34, right: 122, bottom: 18, left: 122 },
+  bareCompact: { top: 34, right: 32, bottom: 114, left: 32 },
   bareCrowded: { top: 34, right: 18, bottom: 80, left: 18 },
   compact: { top: 81, right: 62, bottom: 107, left: 62 },
   crowded: { top: 83, right: 40, bottom: 80, left: 40 },
@@ -120,12 +124,12 @@ type MarginName = keyof typeof MARGIN;
 function marginOf(width: number, height: number, count: number, bare: boolean): MarginName {
   if (width < COMPACT_WIDTH && height >= COMPACT_HEIGHT) {
     if (count >= DENSE_FROM) return 'dense';
-    if (bare) return count > FEW ? 'bareCrowded' : 'bareCompact';
+    if (bare) return count >= CROWDED_FROM || (count > FEW && height < BARE_COMPACT_LINES_HEIGHT) ? 'bareCrowded' : 'bareCompact';
     return count >= CROWDED_FROM || (width * height) / count < ROOM_FOR_LINES ? 'crowded' : 'compact';
   }
   const wideFrom = bare && count > FEW ? BARE_WIDTH.wide : COMPACT_WIDTH;
   if (width >= wideFrom && height >= (count >= MANY ? FLAT_HEIGHT_MANY : FLAT_HEIGHT)) return 'wide';
-  if (bare) return 'bare';
+  if (bare) return width < BARE_WIDTH.few ? 'bareNarrow' : 'bare';
   if (width < COMPACT_WIDTH) return 'flatNarrow';
   return width < FLAT_TIGHT_WIDTH || height >= FLAT_HEIGHT ? 'flatTight' : 'flat';
 }
@@ -136,6 +140,7 @@ const RADIUS_MAX: Readonly<Record<MarginName, number>> = {
   flat: 42,
   flatTight: 26,
   flatNarrow: 22,
+  bareNarrow: 42,
   bare: 42,
   bareCompact: 30,
   bareCrowded: 24,

@@ -7,7 +7,7 @@ import type { Frame } from '#view/frame.ts';
 import { chinese } from '#words/chinese.ts';
 import { english } from '#words/english.ts';
 import { touchedBy } from '#viz/stage/cut-path.ts';
-import { crownBox, discBox, LABEL_LINE, overlap, STAGE_TYPE, textBox, touchesDisc, type Box } from '#viz/stage/stage-boxes.ts';
+import { crownBox, discBox, keptOnStage, LABEL_LINE, overlap, STAGE_TYPE, textBox, touchesDisc, type Box } from '#viz/stage/stage-boxes.ts';
 import { fittingScale, leastStageHeight } from '#viz/stage/ring-layout.ts';
 import { stageScene, type StageScene } from '#viz/stage/stage-scene.ts';
 import { sampleMember, sampleMembers } from '#viz/testing/samples.ts';
@@ -160,6 +160,13 @@ describe.each([
 it('beside a lesson a room finds the name of each member below it, and not inside the ring', () => {
   const { members } = sceneOf(5, 327, 317, { bare: true });
   for (const { label, place } of members.slice(1)) expect([label.x, label.y > place.y]).toEqual([place.x, true]);
+});
+
+it('the faults of a member end before the edge of the stage', () => {
+  const faults = 'disk 300 ms · torn write';
+  expect(keptOnStage(faults, { x: 320, y: 0, anchor: 'start' }, 15, 420)).toBe('disk 300 …');
+  expect(keptOnStage(faults, { x: 60, y: 0, anchor: 'middle' }, 12, 420)).toBe('disk 300 ms · t…');
+  expect(keptOnStage(faults, { x: 320, y: 0, anchor: 'end' }, 15, 420)).toBe(faults);
 });
 
 it('a stage is scaled as little as its place demands', () => {

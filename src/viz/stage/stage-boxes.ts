@@ -17,7 +17,7 @@ export interface Box {
 /**
  * Type of the stage, px: on a page, and as a room is shown it (before it is enlarged). The style sheets say the same.
  */
-export const STAGE_TYPE = { page: { name: 16, line: 14 }, bare: { name: 20, line: 15 } } as const;
+export const STAGE_TYPE = { page: { name: 16, line: 14, fault: 12 }, bare: { name: 20, line: 15, fault: 15 } } as const;
 /** From one line of a label to the next, px. */
 export const LABEL_LINE = 18;
 
@@ -36,6 +36,19 @@ export function textBox(at: LabelPlace, text: string, size: number): Box {
   const width = textWidth(text, size);
   const left = at.anchor === 'start' ? at.x : at.anchor === 'end' ? at.x - width : at.x - width / 2;
   return { left, top: at.y - 0.8 * size, right: left + width, bottom: at.y + 0.22 * size };
+}
+
+/** A character of monospaced type, of its size; one of Chinese takes the whole size. */
+const MONO = 0.6;
+
+/** A monospaced line at `at`, shortened where it would leave a stage of that width. */
+export function keptOnStage(text: string, at: LabelPlace, size: number, width: number): string {
+  const room = (at.anchor === 'start' ? width - at.x : at.anchor === 'end' ? at.x : 2 * Math.min(at.x, width - at.x)) - 4;
+  const fits = (part: readonly string[]): boolean => part.reduce((sum, each) => sum + (WIDE.test(each) ? 1 : MONO) * size, 0) <= room;
+  const kept = [...text];
+  if (fits(kept)) return text;
+  while (kept.length > 0 && !fits([...kept, '…'])) kept.pop();
+  return `${kept.join('')}…`;
 }
 
 /** The square around a disc and the ring of its role. */

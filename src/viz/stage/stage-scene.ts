@@ -9,7 +9,7 @@ import { cutShapes, type CutShape } from '#viz/stage/cut-line.ts';
 import { placeWord } from '#viz/stage/cut-word.ts';
 import { isSevered, linkShapes, type LinkShape } from '#viz/stage/link-shapes.ts';
 import { crownPlace, placeNames } from '#viz/stage/member-label.ts';
-import { round } from '#viz/point.ts';
+import { between, round, rounded } from '#viz/point.ts';
 import { layOutRing, type RingLayout, type RingOptions } from '#viz/stage/ring-layout.ts';
 import type { MemberShape } from '#viz/stage/stage-shape.ts';
 
@@ -27,6 +27,8 @@ export interface StageScene {
 const LEARNER = 0.78;
 /** Links with notes that are written one by one at most, if they say the same. */
 const NOTES_MAX = 2;
+/** How far a note moves to the middle of a narrow ring, of the way there. */
+const NOTE_INWARDS = 0.3;
 
 /** The stage of a frame at `width` × `height` px. */
 export function stageScene(
@@ -51,7 +53,10 @@ export function stageScene(
     const others = named.filter((other) => other !== shape);
     return { ...shape, crown: crownPlace(ring, shape, others) };
   });
-  const links = linkShapes(shapes, frame);
+  // On a narrow stage names stand below the members, beside the outer links.
+  const links = linkShapes(shapes, frame).map((link) =>
+    ring.compact ? { ...link, middle: rounded(between(link.middle, ring.centre, NOTE_INWARDS)) } : link,
+  );
   const clients = clientShapes(ring, shapes, frame.clients);
   const [note] = links;
   const alike = links.length > NOTES_MAX && note !== undefined && links.every((link) => link.note === note.note);
