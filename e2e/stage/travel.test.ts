@@ -1,4 +1,6 @@
+import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, FULL_MOTION, test, type Playground } from '../support/playground.ts';
+import { standingLink } from '../support/standing-link.ts';
 
 test.use(FULL_MOTION);
 
@@ -73,5 +75,15 @@ test.describe('the past', () => {
     await playground.resume();
     await playground.type('etcdctl get foo --print-value-only');
     await expect(playground.output).toContainText(/print-value-only\s*one/);
+  });
+
+  test('of a link is changed, and the way back to its branch leads to the instant that was shared', async ({ playground, page }) => {
+    await page.goto(`./#${standingLink(newRunSpec(7, defaultRunOptions()), 4_500_000, { at: '2000000' })}`);
+    await expect.poll(() => playground.seconds(), { timeout: 60_000 }).toBe(2);
+    await playground.toMember('etcd-1', 'Kill');
+    await expect(playground.member('etcd-1')).toHaveAccessibleName(/down/);
+    await page.getByRole('status').getByRole('button', { name: 'Go to branch 1' }).click();
+    await expect(playground.member('etcd-1')).toHaveAccessibleName(/up$/);
+    await expect(page.getByText('The past: 2.000 s of 4.500 s.')).toBeVisible();
   });
 });
