@@ -204,6 +204,20 @@ describe('the conductor', () => {
     expect(operations[0]?.returnedAt).toBeLessThan(operations[1]?.invokedAt ?? 0);
   });
 
+  it('tells what clients had asked at an instant of the past, from before its checkpoint too, and no answer that came later', async () => {
+    const page = await withLeader();
+    await page.run('etcdctl put early 1; sleep 8; etcdctl put late 1');
+    const [, late] = (await page.conductor.operations({ from: 0, to: Infinity })).operations;
+    const at = (late?.invokedAt ?? 0) + 1;
+    await page.conductor.seek(at);
+    await page.until(() => page.frame.looking && page.frame.now === at, SECOND);
+    const { operations } = await page.conductor.operations({ from: 0, to: at });
+    expect(operations.map(({ key, outcome }) => [key, outcome])).toEqual([
+      ['early', 'ok'],
+      ['late', 'open'],
+    ]);
+  });
+
   it('prints its run as a script and plays one in the place of the cluster; a file with something wrong changes nothing', async () => {
     const page = await new Page(new FakeStorage()).boot();
     await page.until(() => page.leader !== undefined, 8 * SECOND);

@@ -38,10 +38,18 @@ export class OperationLog {
     for (const { returnedAt, invokedAt } of gone) this.#since = Math.max(this.#since, returnedAt === Infinity ? invokedAt : returnedAt);
   }
 
-  /** Those that overlap a stretch of time, oldest first. @param memberName by number */
+  /** Nothing that ended before this is known. */
+  get since(): number {
+    return this.#since;
+  }
+
+  /** Those that overlap a stretch of time, as they stood at its end, oldest first. @param memberName by number */
   operations({ from, to }: OperationsQuery, memberName: (actor: number) => string): Operations {
     const isIn = ({ invokedAt, returnedAt }: Pick<Operation, 'invokedAt' | 'returnedAt'>): boolean => invokedAt <= to && returnedAt >= from;
-    const closed = this.#closed.filter(isIn).map((operation) => viewOf(operation, memberName));
+    const closed = this.#closed.filter(isIn).map((operation) => {
+      const { outcome: _outcome, returnedAt, ...opened } = operation;
+      return viewOf(returnedAt > to && returnedAt !== Infinity ? opened : operation, memberName);
+    });
     const open = [...this.#open.values()]
       .filter((operation) => isIn({ ...operation, returnedAt: Infinity }))
       .map((operation) => viewOf(operation, memberName));

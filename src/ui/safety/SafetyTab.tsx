@@ -88,7 +88,7 @@ function History(): JSX.Element {
   return (
     <section className="history" aria-label={inspect.history} ref={ref}>
       <h2>{inspect.history}</h2>
-      {known !== undefined && operations.length === 0 && <p className="empty">{inspect.noHistory}</p>}
+      {known !== undefined && operations.length === 0 && <p className="empty">{inspect.noHistory(Math.max(known.since, now - REACH))}</p>}
       {operations.length > 0 && (
         <>
           <p className="quiet">{inspect.explained}</p>

@@ -134,7 +134,7 @@ export const chineseInspect: InspectWords = {
     shows: '依据',
     history: '客户端的请求与生效时刻',
     explained: '| 生效时刻，按修订版本排序 · 右端开口：是否生效未知',
-    noHistory: '还没有客户端请求。发送一个请求，就会出现在这里。',
+    noHistory: (since) => `${since > 0 ? `${instantText(since)} s 以来` : '还'}没有客户端请求。发送一个请求，就会出现在这里。`,
     operation: ({ text, outcome, revision, member }) =>
       `${text}${member === undefined ? '' : `（${member}）`}：${{ open: '尚无响应', ok: revision > 0 ? `修订版本 ${revision}` : '完成', failed: '失败', unknown: '是否生效未知' }[outcome]}`,
     interval: (from, to) => `${instantText(from)} s 到 ${to === undefined ? '…' : `${instantText(to)} s`}`,

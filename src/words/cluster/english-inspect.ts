@@ -162,7 +162,8 @@ export const englishInspect = {
     shows: 'The evidence',
     history: 'What clients asked for, and when it took effect',
     explained: '| when it took effect, in revision order · open on the right: outcome unknown',
-    noHistory: 'No client has sent a request yet. Send one to see it here.',
+    noHistory: (since: number): string =>
+      `No client has sent a request ${since > 0 ? `since ${instantText(since)} s` : 'yet'}. Send one to see it here.`,
     operation: ({ text, outcome, revision, member }: ClientOperation): string =>
       `${text}${member === undefined ? '' : ` at ${member}`}: ${{ open: 'not answered yet', ok: revision > 0 ? `revision ${revision}` : 'done', failed: 'failed', unknown: 'may or may not have happened' }[outcome]}`,
     interval: (from: number, to: number | undefined): string =>
