@@ -85,8 +85,9 @@ export interface Win {
  */
 export async function winOf(q: Inquiry, term: number, winner?: number): Promise<Win | undefined> {
   const find = (at: Inquiry): Known | undefined =>
-    at.index.last(
+    at.index.lastOf(
       at.end,
+      ['became-leader'],
       (known) => isRaft(known, ['became-leader']) && known.raft.term === term && (winner === undefined || known.actor === winner),
     );
   const here = find(q);

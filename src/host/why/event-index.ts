@@ -50,6 +50,7 @@ export class EventIndex implements EventListener {
   readonly #all: Known[] = [];
   readonly #byId = new Map<number, Known>();
   readonly #byCause = new Map<number, Known[]>();
+  readonly #byType = new Map<string, Known[]>();
   readonly #itemById = new Map<number, FeedItem>();
 
   constructor(actorNames: ActorNames) {
@@ -82,10 +83,8 @@ export class EventIndex implements EventListener {
   #push(known: Known): void {
     this.#all.push(known);
     this.#byId.set(known.id, known);
-    if (known.cause === 0) return;
-    const siblings = this.#byCause.get(known.cause);
-    if (siblings === undefined) this.#byCause.set(known.cause, [known]);
-    else siblings.push(known);
+    append(this.#byType, (known.trace ?? known.raft).type, known);
+    if (known.cause !== 0) append(this.#byCause, known.cause, known);
   }
 
   get(id: number): Known | undefined {
@@ -104,13 +103,7 @@ export class EventIndex implements EventListener {
 
   /** The place after the last event up to and with an instant (virtual µs): a bound for the searches. */
   endAt(at: number): number {
-    let [lo, hi] = [0, this.#all.length];
-    while (lo < hi) {
-      const middle = (lo + hi) >> 1;
-      if ((this.#all[middle]?.at ?? 0) <= at) lo = middle + 1;
-      else hi = middle;
-    }
-    return lo;
+    return countWhile(this.#all, (known) => known.at <= at);
   }
 
   /** The newest event before a place that `holds` accepts. */
@@ -122,13 +115,27 @@ export class EventIndex implements EventListener {
     return undefined;
   }
 
+  /** The same among events of some types: one that never came is not looked for through the whole trace. */
+  lastOf(before: number, types: readonly (TraceKind | RaftEventType)[], holds: (known: Known) => boolean): Known | undefined {
+    let found: Known | undefined;
+    for (const type of types) {
+      const list = this.#byType.get(type) ?? [];
+      for (let i = countWhile(list, ({ place }) => place < before) - 1; i >= 0; i--) {
+        const known = list[i];
+        if (known === undefined || known.place < (found?.place ?? 0)) break;
+        if (holds(known)) found = known;
+      }
+    }
+    return found;
+  }
+
   /** The newest event of the world, a member or a client before a place. */
   lastTrace<K extends TraceKind>(
     before: number,
     types: readonly K[],
     holds: (event: TraceOf<K>, known: Known) => boolean = () => true,
   ): Found<TraceOf<K>> | undefined {
-    const known = this.last(before, (each) => isTrace(each, types) && holds(each.trace, each));
+    const known = this.lastOf(before, types, (each) => isTrace(each, types) && holds(each.trace, each));
     return known !== undefined && isTrace(known, types) ? { known, event: known.trace } : undefined;
   }
 
@@ -139,7 +146,7 @@ export class EventIndex implements EventListener {
     types: readonly K[],
     holds: (event: RaftOf<K>, known: Known) => boolean = () => true,
   ): Found<RaftOf<K>> | undefined {
-    const known = this.last(before, (each) => each.actor === actor && isRaft(each, types) && holds(each.raft, each));
+    const known = this.lastOf(before, types, (each) => each.actor === actor && isRaft(each, types) && holds(each.raft, each));
     return known !== undefined && isRaft(known, types) ? { known, event: known.raft } : undefined;
   }
 
@@ -154,17 +161,35 @@ export class EventIndex implements EventListener {
   }
 }
 
+function append<K>(lists: Map<K, Known[]>, key: K, known: Known): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [known]);
+  else list.push(known);
+}
+
+/** How many events at the beginning of a list `holds` accepts, if it accepts none after them. */
+function countWhile(list: readonly Known[], holds: (known: Known) => boolean): number {
+  let [lo, hi] = [0, list.length];
+  while (lo < hi) {
+    const middle = (lo + hi) >> 1;
+    const known = list[middle];
+    if (known !== undefined && holds(known)) lo = middle + 1;
+    else hi = middle;
+  }
+  return lo;
+}
+
 /** Whether it is one of these events of the world, a member or a client. */
 export function isTrace<K extends TraceKind>(
   known: Known,
   types: readonly K[],
 ): known is KnownTrace & { readonly trace: Exclude<TraceOf<K>, { readonly type: 'raft' }> } {
-  const type = known.trace?.type;
-  return types.some((each) => each === type);
+  return known.trace !== undefined && isAmong(types, known.trace.type);
 }
 
 /** Whether it is one of these events of a core. */
 export function isRaft<K extends RaftEventType>(known: Known, types: readonly K[]): known is KnownRaft & { readonly raft: RaftOf<K> } {
-  const type = known.raft?.type;
-  return types.some((each) => each === type);
+  return known.raft !== undefined && isAmong(types, known.raft.type);
 }
+
+const isAmong = (types: readonly string[], type: string): boolean => types.includes(type);

@@ -28,8 +28,9 @@ import type { WhyQuestion, WhyReason } from '#view/why/why.ts';
 
 /** The event by which a leader committed an index with its quorum; the first that is remembered. */
 export function commitOf(q: Inquiry, index: number): Found<RaftOf<'commit-advanced'>> | undefined {
-  const known = q.index.last(
+  const known = q.index.lastOf(
     q.end,
+    ['commit-advanced'],
     (each) => isRaft(each, ['commit-advanced']) && each.raft.reason === 'quorum' && each.raft.previous < index && index <= each.raft.index,
   );
   return known !== undefined && isRaft(known, ['commit-advanced']) ? { known, event: known.raft } : undefined;

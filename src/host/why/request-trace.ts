@@ -158,18 +158,14 @@ function replicaOf(q: Inquiry, actor: number, leader: number, from: Known, index
   let appended: Known | undefined;
   let ack: Journey | undefined;
   for (const known of q.index.between(from.place, q.end)) {
+    if (ack?.end?.event.type === 'message-delivered') break;
     if (known.actor === leader && isTrace(known, ['message-sent']) && known.trace.message === 'MsgApp' && known.trace.to === id) {
       const carries = known.trace.index < index && index <= known.trace.index + known.trace.entries;
       // One that was lost is sent again: the one that got there counts.
       if (carries && appended === undefined && sent?.end?.event.type !== 'message-delivered') sent = journeyOf(q, known) ?? sent;
     } else if (known.actor === actor && isRaft(known, ['entries-appended']) && known.raft.first <= index && index <= known.raft.last)
       appended ??= known;
-    else if (
-      appended !== undefined &&
-      ack?.end?.event.type !== 'message-delivered' &&
-      known.actor === actor &&
-      isTrace(known, ['message-sent'])
-    ) {
+    else if (appended !== undefined && known.actor === actor && isTrace(known, ['message-sent'])) {
       if (known.trace.message === 'MsgAppResp' && !known.trace.reject && known.trace.index >= index) ack = journeyOf(q, known) ?? ack;
     }
   }
