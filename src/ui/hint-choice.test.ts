@@ -1,6 +1,6 @@
 /** A hint that names who could help names everybody whom it takes, and nobody who cannot. */
 import { describe, expect, it } from 'vitest';
-import type { Frame, MemberView } from '#view/frame.ts';
+import type { Frame, MemberView, Remedy } from '#view/frame.ts';
 import { english } from '#words/english.ts';
 import type { Milestone } from '#store/milestones.ts';
 import { chooseHint as choose, type Hint } from '#ui/hint-choice.ts';
@@ -10,13 +10,35 @@ const member = (name: string, life: MemberView['life'], more: Partial<MemberView
 /** In running time, while nobody waits, unless said otherwise. */
 const chooseHint = (frame: Omit<Parameters<typeof choose>[0], 'playing' | 'waiting'>, seen: readonly Milestone[], more = {}): Hint =>
   choose({ playing: true, waiting: false, ...frame, ...more }, seen);
-const noLeader = (rescue: readonly string[]): Frame['headline'] => ({ type: 'no-leader', electing: [], quorumPossible: false, rescue });
+const noLeader = (rescue: readonly string[], remedy?: Remedy): Frame['headline'] => ({
+  type: 'no-leader',
+  electing: [],
+  quorumPossible: false,
+  rescue,
+  ...(remedy && { remedy }),
+});
+const HEAL: Remedy = { type: 'heal' };
 
 it('asks for all who are needed for a majority, and for the network where that is what it takes', () => {
   const members = [member('a', 'dead'), member('b', 'dead'), member('c', 'dead'), member('d', 'dead'), member('e', 'up')];
   expect(chooseHint({ members, partition: [], headline: noLeader(['b', 'c']) }, [])).toEqual({ id: 'no-quorum', who: 'b', others: ['c'] });
   const partition = [['a', 'b'], ['c', 'd'], ['e']];
-  expect(chooseHint({ members, partition, headline: noLeader([]) }, []).id).toBe('heal');
+  expect(chooseHint({ members, partition, headline: noLeader([], HEAL) }, []).id).toBe('heal');
+});
+
+it('advises the healing or thawing that helps, whatever else is cut or frozen', () => {
+  const members = [member('a', 'frozen'), member('b', 'frozen'), member('c', 'up')];
+  const headline = noLeader([], { type: 'thaw', member: 'b' });
+  expect(chooseHint({ members, partition: [['a'], ['b', 'c']], headline }, [])).toMatchObject({ id: 'thaw', who: 'b' });
+  // Single links are cut.
+  expect(chooseHint({ members, partition: [], headline: noLeader([], HEAL) }, []).id).toBe('heal');
+});
+
+it('promises no election, and advises no healing or thawing, where no majority can meet again', () => {
+  const lost = ['a', 'b'].map((name) => member(name, 'dead', { isLost: true }));
+  for (const life of ['up', 'frozen'] as const)
+    for (const partition of [[], [['a', 'b'], ['c']]])
+      expect(chooseHint({ members: [...lost, member('c', life)], partition, headline: noLeader([]) }, []).id).toBe('terminal');
 });
 
 it('does not ask to start who was removed', () => {
@@ -29,7 +51,7 @@ it('speaks of a smaller side only where one is smaller than the leader’s', () 
   const headline = { type: 'leader', leader: 'a', term: 2, commit: 5, stale: [] } as const;
   const members = ['a', 'b', 'c'].map((name) => member(name, 'up'));
   expect(chooseHint({ members, partition: [['a', 'b'], ['c']], headline }, [])).toMatchObject({ id: 'write-minority', who: 'c' });
-  expect(chooseHint({ members, partition: [['a', 'b'], ['c']], headline: noLeader([]) }, []).id).toBe('heal');
+  expect(chooseHint({ members, partition: [['a', 'b'], ['c']], headline: noLeader([], HEAL) }, []).id).toBe('heal');
 });
 
 describe('the way through the hints', () => {

@@ -26,14 +26,15 @@ function minority({ members, partition, headline }: Seen): string | undefined {
   return smallest.find((name) => members.some((member) => member.name === name && member.life === 'up'));
 }
 
-/** What would let a majority meet again; undefined: nothing that a hint could say. */
-function towardsQuorum({ members, partition, headline }: Seen): Hint | undefined {
+/** What would let a majority meet again; undefined if one can. */
+function towardsQuorum({ headline }: Seen): Hint | undefined {
   if (headline.type !== 'no-leader' || headline.quorumPossible) return undefined;
   const [first, ...others] = headline.rescue;
   if (first !== undefined) return hint('no-quorum', first, others);
-  const frozen = members.find(({ life }) => life === 'frozen');
-  if (partition.length > 1) return hint('heal');
-  return frozen === undefined ? undefined : hint('thaw', frozen.name);
+  const { remedy } = headline;
+  // No button helps, and no election will come: what is left to do is typed.
+  if (remedy === undefined) return hint('terminal');
+  return remedy.type === 'heal' ? hint('heal') : hint('thaw', remedy.member);
 }
 
 /** @param seen what the visitor has already done. */

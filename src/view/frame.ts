@@ -200,6 +200,9 @@ export interface LinkSettingsView {
   readonly bandwidth: number;
 }
 
+/** A step towards a majority that can meet. */
+export type Remedy = { readonly type: 'heal' } | { readonly type: 'thaw'; readonly member: string };
+
 /** The headline's facts; the words are made by the page. */
 export type Headline =
   | { readonly type: 'booting' }
@@ -212,6 +215,8 @@ export type Headline =
        * can already.
        */
       readonly rescue: readonly string[];
+      /** Where starting members is not enough: a step that it takes. Left out if no healing or thawing can help. */
+      readonly remedy?: Remedy;
     }
   | { readonly type: 'leader'; readonly leader: string; readonly term: number; readonly commit: number; readonly stale: readonly string[] };
 

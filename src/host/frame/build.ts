@@ -11,7 +11,7 @@ import { clockView, linkSettings } from '#host/frame/fault-view.ts';
 import { activityOf } from '#host/frame/labels.ts';
 import type { MemberDetail } from '#host/frame/member-detail.ts';
 import { hasFollowing, memberView } from '#host/frame/member-view.ts';
-import { isQuorumPossible, rescueOf } from '#host/frame/possible-quorum.ts';
+import { isQuorumPossible, remedyOf, rescueOf } from '#host/frame/possible-quorum.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { isPlain, type Link } from '#sim/state/links.ts';
 import { actorName } from '#sim/state/world-core.ts';
@@ -146,7 +146,9 @@ function headlineOf(world: World, members: readonly MemberView[]): Headline {
   }
   const electing = members.filter((m) => m.life === 'up' && (m.role === 'candidate' || m.role === 'pre-candidate')).map((m) => m.name);
   const isFresh = members.every((m) => m.term <= BOOTSTRAP_TERM && m.role === 'follower' && m.incarnation <= 1 && m.life === 'up');
-  if (isFresh) return { type: 'booting' };
   const quorumPossible = isQuorumPossible(world);
-  return { type: 'no-leader', electing, quorumPossible, rescue: quorumPossible ? [] : rescueOf(world) };
+  const rescue = quorumPossible ? [] : rescueOf(world);
+  const remedy = quorumPossible || rescue.length > 0 ? undefined : remedyOf(world);
+  if (isFresh && remedy === undefined) return { type: 'booting' };
+  return { type: 'no-leader', electing, quorumPossible, rescue, ...(remedy && { remedy }) };
 }

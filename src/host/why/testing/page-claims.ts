@@ -5,7 +5,7 @@ import type { LiveRun } from '#host/run/live-run.ts';
 import type { Moment } from '#host/why/testing/moment.ts';
 import { isCut, type SlotSnapshot, type Still } from '#host/why/testing/witness.ts';
 import type { TapeItem } from '#view/feed.ts';
-import type { Headline } from '#view/frame.ts';
+import type { Headline, Remedy } from '#view/frame.ts';
 
 const leads = ({ life, status }: SlotSnapshot, term: number): boolean =>
   (life === 'up' || life === 'frozen') && status?.role === 'leader' && status.term === term;
@@ -28,6 +28,20 @@ function canMeet(still: Still, running: readonly SlotSnapshot[]): boolean {
   });
 }
 
+/** Whether there is a way to a majority that takes this step, and would not do without it. */
+function helps(remedy: Remedy, still: Still): boolean {
+  const healed: Still = { ...still, sides: [], cut: new Set() };
+  const up = still.slots.filter(({ life }) => life === 'up');
+  const groups = still.slots
+    .filter(({ life }) => life !== 'up')
+    .reduce((all, slot) => [...all, ...all.map((group) => [...group, slot])], [up]);
+  return groups.some((group) => {
+    if (remedy.type === 'heal') return canMeet(healed, group) && !canMeet(still, group);
+    const without = group.filter(({ name, life }) => name !== remedy.member || life !== 'frozen');
+    return canMeet(still, group) && !canMeet(still, without);
+  });
+}
+
 function isTrueHeadline(headline: Headline, m: Moment): boolean {
   return m.was((still) => {
     const up = still.slots.filter(({ life }) => life === 'up');
@@ -42,17 +56,19 @@ function isTrueHeadline(headline: Headline, m: Moment): boolean {
         );
       }
       case 'no-leader': {
-        const { electing, quorumPossible, rescue } = headline;
+        const { electing, quorumPossible, rescue, remedy } = headline;
         const saved = still.slots.filter((slot) => up.includes(slot) || rescue.includes(slot.name));
         const asks = electing.every((name) => up.some((slot) => slot.name === name && /candidate/.test(slot.status?.role ?? '')));
-        return asks && (quorumPossible || !canMeet(still, up)) && (rescue.length === 0 || canMeet(still, saved));
+        // Who has yet to read its configuration cannot be counted.
+        const isKnown = up.every(({ status }) => (status?.voters.length ?? 0) > 0);
+        const isTold = quorumPossible ? !isKnown || canMeet(still, up) : !canMeet(still, up);
+        return asks && isTold && (rescue.length === 0 || canMeet(still, saved)) && (remedy === undefined || helps(remedy, still));
       }
     }
   });
 }
 
-/** What the page says of itself at the present instant and is not so. */
-export function pageLies(run: LiveRun, m: Moment): readonly string[] {
+export function headlineIn(run: LiveRun): Headline {
   const facts = { generation: 1, storage: 'memory', secondTab: false, engine: '' } as const;
   const time = {
     now: run.playhead,
@@ -64,7 +80,12 @@ export function pageLies(run: LiveRun, m: Moment): readonly string[] {
     looking: false,
     since: 0,
   } as const;
-  const { headline } = buildFrame(run.world, facts, time, { messages: [], crowd: [] }, run.details, []);
+  return buildFrame(run.world, facts, time, { messages: [], crowd: [] }, run.details, []).headline;
+}
+
+/** What the page says of itself at the present instant and is not so. */
+export function pageLies(run: LiveRun, m: Moment): readonly string[] {
+  const headline = headlineIn(run);
   const bands = run.tape.items.filter((item) => item.type === 'term');
   return [
     ...bands.filter((band) => !isTrueBand(band, m)).map((band) => `tape at ${m.at}: ${JSON.stringify(band)}`),
