@@ -4,7 +4,7 @@
  */
 
 import { isTrace, type Known } from '#host/why/event-index.ts';
-import { happened, type Inquiry } from '#host/why/inquiry.ts';
+import { happened, nameOf, type Inquiry } from '#host/why/inquiry.ts';
 import { inspectMember, memberLog, memberMetrics } from '#host/why/member-inspection.ts';
 import { relatedTo } from '#host/why/related.ts';
 import { requestLifeOf, requestsOf } from '#host/why/request-life.ts';
@@ -45,8 +45,8 @@ async function partOf(q: Inquiry, selection: Selection | undefined): Promise<Par
     case 'event':
       return whyEvent(q, selection.id);
     case 'message': {
-      const sent = q.index.get(selection.id);
-      return sent === undefined ? undefined : whyMessage(q, sent);
+      const known = q.index.get(selection.id);
+      return known && (whyMessage(q, known) ?? whyUntold(q, known));
     }
     case 'entry':
       return whyEntryNow(q, selection.member, selection.index, selection.term);
@@ -83,10 +83,26 @@ async function whyEvent(q: Inquiry, id: number): Promise<Part | undefined> {
     const request = call === undefined ? undefined : await whyRequest(q, call.id);
     if (request !== undefined) return request;
   }
-  if (isTrace(known, ['message-sent'])) return whyMessage(q, known);
+  const message = isTrace(known, ['message-sent']) ? whyMessage(q, known) : undefined;
+  if (message !== undefined) return message;
   const item = q.index.itemOf(id);
-  if (item === undefined) return undefined;
+  if (item === undefined) return whyUntold(q, known);
   return { question: { type: 'event', item }, reasons: eventReasons(q, known), root: known };
+}
+
+/**
+ * Reasons and lines of a log lead to events of which the feed is silent. One is asked about as its message, as what
+ * the feed tells of the same step, as its cause, or else as the member at which it happened.
+ */
+async function whyUntold(q: Inquiry, known: Known): Promise<Part | undefined> {
+  if (isTrace(known, ['message-delivered', 'message-lost'])) return whyEvent(q, known.trace.sent);
+  const call = callBehind(q, known);
+  if (call !== undefined) return whyRequest(q, call.id);
+  const told = q.index
+    .effectsOf(known.cause)
+    .findLast(({ id, actor, at }) => actor === known.actor && at === known.at && q.index.itemOf(id) !== undefined);
+  const actor = known.trace !== undefined && 'member' in known.trace ? known.trace.member : known.actor;
+  return (await whyEvent(q, told?.id ?? known.cause)) ?? whyMember(q, nameOf(q, actor));
 }
 
 async function whyTerm(q: Inquiry, term: number): Promise<Part> {

@@ -387,6 +387,25 @@ describe('a watch', () => {
   });
 });
 
+describe('a reason that is chosen', () => {
+  it('leads to an answer, also where the feed is silent about its event', async () => {
+    const lab = new LiveLab(7);
+    const leader = await lab.untilLeader();
+    await lab.pass(SECOND);
+    await lab.type(`play kill ${leader}`);
+    await lab.until(() => lab.leader !== undefined && lab.leader !== leader);
+    const { reasons } = await whyOf(lab.inquiry, undefined);
+    const behind = async (type: WhyFact['type']): Promise<WhyAnswer['question']> => {
+      const { event: id = 0, at = 0 } = reasons.find(({ fact }) => fact.type === type) ?? {};
+      return (await whyOf(lab.inquiry, { type: 'event', id, at })).question;
+    };
+    expect(await behind('majority')).toMatchObject({ type: 'event', item: { fact: { type: 'became-leader' } } });
+    const arrival = reasons.find(({ fact }) => fact.type === 'last-heard')?.event ?? 0;
+    expect((await whyOf(lab.inquiry, { type: 'message', id: arrival })).question).toMatchObject({ type: 'message', state: 'arrived' });
+    expect(await behind('last-heard')).toEqual({ type: 'message', kind: 'heartbeat', from: leader, to: lab.leader, state: 'arrived' });
+  });
+});
+
 describe('an event of before a reload', () => {
   it('has its reasons still: its instant is played again', async () => {
     const lab = new LiveLab(7);
