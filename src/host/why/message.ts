@@ -28,11 +28,11 @@ export function whyMessage(q: Inquiry, sent: Known): Answer | undefined {
   if (journey === undefined) return whyCallMessage(q, sent);
   const fact = journeyFact(q, journey);
   if (fact.type !== 'message') return undefined;
-  const { kind, from, to, state } = fact;
-  const reasons = state === 'lost' ? whyLost(q, journey) : [];
+  const { kind, from, to } = fact;
+  const reasons = fact.state === 'lost' ? whyLost(q, journey) : [];
   return {
-    question: { type: 'message', kind, from, to, state },
-    reasons: [about(fact, journey.end?.known ?? sent), ...reasons],
+    question: { type: 'message', kind, from, to, state: fact.state },
+    reasons: [journey.end === undefined ? state(q, fact, sent) : about(fact, journey.end.known), ...reasons],
     root: sent,
   };
 }
@@ -86,7 +86,7 @@ function cutOnTheWay(
   return undefined;
 }
 
-/** A piece of a call, an answer or a watch event. */
+/** A piece of a call, an answer or a watch event; undefined for one that neither travels nor arrived. */
 function whyCallMessage(q: Inquiry, known: Known): Answer | undefined {
   const delivered = isTrace(known, ['call-delivered'])
     ? known
@@ -94,7 +94,7 @@ function whyCallMessage(q: Inquiry, known: Known): Answer | undefined {
   const root = isTrace(known, ['call-delivered']) ? (q.index.get(known.cause) ?? known) : known;
   const arrived = delivered !== undefined && delivered.place < q.end && isTrace(delivered, ['call-delivered']) ? delivered : undefined;
   const names = callEnds(q, root, arrived?.trace);
-  if (names === undefined) return undefined;
+  if (names === undefined || (arrived === undefined && isOver(q, root))) return undefined;
   const state = arrived === undefined ? ('travels' as const) : ('arrived' as const);
   const micros = arrived === undefined ? undefined : arrived.at - root.at;
   return {
@@ -102,6 +102,13 @@ function whyCallMessage(q: Inquiry, known: Known): Answer | undefined {
     reasons: [about({ type: 'message', ...names, state, micros, loss: undefined }, arrived ?? root)],
     root,
   };
+}
+
+/** Whether a piece of a call will not arrive any more: it was refused, or its client has ended the call. */
+function isOver(q: Inquiry, { id, actor, trace }: Known): boolean {
+  if (q.index.effectsOf(id).some((each) => each.place < q.end && isTrace(each, ['message-lost']))) return true;
+  if (trace === undefined || !('call' in trace)) return false;
+  return q.run.world.core.clients.get('client' in trace ? trace.client : actor)?.calls.has(trace.call) !== true;
 }
 
 type Ends = Pick<Extract<WhyQuestion, { readonly type: 'message' }>, 'kind' | 'from' | 'to'>;

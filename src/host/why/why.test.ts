@@ -317,6 +317,23 @@ describe('a message', () => {
   });
 });
 
+describe('a call that found nobody', () => {
+  it('is on its way no more', async () => {
+    const lab = new LiveLab(7);
+    const leader = await lab.untilLeader();
+    await lab.type(`play kill ${leader}`);
+    await lab.pass(1000);
+    await lab.type(putLine(lab, leader, 'a'));
+    await lab.until(() => requestsOf(lab.inquiry).length > 0);
+    const call = { type: 'message', id: requestsOf(lab.inquiry)[0]?.id ?? 0 } as const;
+    expect((await whyOf(lab.inquiry, call)).question).toMatchObject({ type: 'message', to: leader, state: 'travels' });
+    await lab.pass(SECOND / 2);
+    const later = await whyOf(lab.inquiry, call);
+    expect(later.question).toMatchObject({ type: 'request', label: 'put a 1' });
+    expect(factsOf(later, 'endpoint-silent')).toEqual([{ type: 'endpoint-silent', member: leader, reason: 'dead' }]);
+  });
+});
+
 describe('a member', () => {
   it('that is behind has its reason', async () => {
     const { lab, others } = await minority();
@@ -419,6 +436,17 @@ describe('an event of before a reload', () => {
     );
     expect(answer.question).toMatchObject({ type: 'event', item: { id: won.id } });
     expect(factsOf(answer, 'majority')).toMatchObject([{ needed: 2, of: 3 }]);
+  });
+});
+
+describe('a message of before a reload', () => {
+  it('was on its way then, and is not said to be so now', async () => {
+    const lab = new LiveLab(7);
+    await lab.untilLeader();
+    await lab.pass(2 * SECOND);
+    const sent = lab.fact('replicated');
+    const q = inquiryOf(lab.run, new TraceWindow(lab.run.actorNames), (at) => lab.recall(at));
+    expect((await whyOf(q, eventOf(sent))).reasons).toMatchObject([{ fact: { type: 'message', state: 'travels' }, of: sent.at }]);
   });
 });
 
