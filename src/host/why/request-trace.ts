@@ -79,7 +79,8 @@ function ownEvents(q: Inquiry, opened: Known, client: number, call: number): Own
     switch (event.type) {
       case 'call-delivered':
         if (event.what === 'open') own.delivered ??= { known, event };
-        else if (event.what === 'reply') own.reply ??= known;
+        // A stream has replies before the answer that ends it.
+        else if (event.what === 'reply' && own.answered !== undefined) own.reply ??= known;
         break;
       case 'request-received':
         own.received ??= known;

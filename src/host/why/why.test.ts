@@ -386,6 +386,19 @@ describe('a member', () => {
 });
 
 describe('a watch', () => {
+  it('that is ended for want of a leader gets that answer after it was given, whatever it got before', async () => {
+    const lab = new LiveLab(7);
+    const leader = await lab.untilLeader();
+    await lab.pass(SECOND / 2);
+    await lab.type(`etcdctl --endpoints=${lab.slot(leader).config.clientUrls[0] ?? ''} watch a`);
+    await lab.pass(SECOND / 2);
+    const opened = lab.inquiry.index.lastTrace(lab.inquiry.end, ['call-opened'])?.known.id ?? 0;
+    await lab.type(`play isolate ${leader}`, 'second');
+    await lab.pass(8 * SECOND);
+    const answer = requestLifeOf(lab.inquiry, opened)?.stages.find(({ kind }) => kind === 'answer');
+    expect(answer?.to).toBeGreaterThan(answer?.from ?? Infinity);
+  });
+
   it('on a compacted revision ends, with what it asked for and the compaction', async () => {
     const lab = new LiveLab(7);
     const leader = await lab.untilLeader();
