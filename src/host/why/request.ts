@@ -203,8 +203,10 @@ async function writeReasons(q: Inquiry, trace: RequestTrace, member: Slot): Prom
   const applied = member.status?.applied ?? 0;
   if (applied >= index) return [];
   const committer = slotAt(q, commit.known.actor);
-  if (committer !== undefined && (member.status?.commit ?? 0) < index) {
-    const untold = { type: 'not-told', member: member.name, leader: committer.name, commit: committer.status?.commit ?? 0 } as const;
+  // Who was started again since may not know any more what it committed.
+  const committed = committer?.status?.commit ?? 0;
+  if (committer !== undefined && committed >= index && (member.status?.commit ?? 0) < index) {
+    const untold = { type: 'not-told', member: member.name, leader: committer.name, commit: committed } as const;
     return [state(q, untold, commit.known), ...leaderSilent(q, committer, member)];
   }
   return [state(q, { type: 'waits-to-apply', member: member.name, index, applied }, commit.known)];

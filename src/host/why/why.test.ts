@@ -220,6 +220,26 @@ describe('a request', () => {
     for (const { of } of ended) expect(of).toBeLessThan(lab.run.playhead - 3 * SECOND);
   });
 
+  it('does not wait for news of a commit from a leader that has forgotten it', async () => {
+    const lab = new LiveLab(7);
+    const leader = await lab.untilLeader();
+    await lab.pass(SECOND / 2);
+    const follower = lab.run.world.core.slots.find(({ name }) => name !== leader)?.name ?? '';
+    const index = (lab.slot(leader).status?.lastIndex ?? 0) + 1;
+    await lab.type(putLine(lab, follower, 'a'));
+    await lab.until(() => lab.slot(leader).status?.commit === index);
+    await lab.type(`play isolate ${leader}`, 'second');
+    await lab.pass(1000);
+    const put = { type: 'request', id: requestsOf(lab.inquiry)[0]?.id ?? 0 } as const;
+    expect(factsOf(await whyOf(lab.inquiry, put), 'not-told')).toEqual([{ type: 'not-told', member: follower, leader, commit: index }]);
+    await lab.type(`play kill ${leader} --power-loss`, 'second');
+    await lab.type(`play restart ${leader}`, 'second');
+    await lab.pass(SECOND / 10);
+    expect(lab.slot(leader).status?.commit).toBeLessThan(index);
+    const answer = await whyOf(lab.inquiry, put);
+    expect(answer.reasons.map(({ fact }) => fact)).toEqual([{ type: 'waits-to-apply', member: follower, index, applied: index - 1 }]);
+  });
+
   it('hangs at a frozen endpoint', async () => {
     const lab = new LiveLab(7);
     const leader = await lab.untilLeader();
