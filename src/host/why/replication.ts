@@ -70,7 +70,8 @@ export function whyStale(q: Inquiry, leader: Slot, raft: RaftAnswer): readonly W
   const hears = votersOf(q, leader).slots.filter((slot) => slot !== leader && areInTouch(q, slot, leader));
   const claims = state(q, { type: 'claims', member: leader.name, hears: hears.map(({ name }) => name), term: leader.status?.term ?? 0 });
   const { status, config } = leader;
-  if (!config.checkQuorum || status === undefined) return [claims];
+  // One that was removed stops by itself.
+  if (!config.checkQuorum || status?.voters.includes(status.id) !== true) return [claims];
   const ticks = Math.round(config.electionMicros / config.heartbeatMicros);
   // Whom it has heard since its last check counts once more.
   const heard = raft.progress.filter(({ id, active }) => active && status.voters.some((voter) => voter === id && voter !== status.id));

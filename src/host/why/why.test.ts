@@ -70,6 +70,24 @@ describe('a leader', () => {
   });
 });
 
+describe('a leader that was removed', () => {
+  it('ends before any quorum check, and none is foretold', async () => {
+    const lab = new LiveLab(7);
+    const leader = await lab.untilLeader();
+    await lab.pass(6 * SECOND);
+    const { status, config } = lab.slot(leader);
+    await lab.type(`etcdctl --endpoints=${config.clientUrls[0] ?? ''} member remove ${status?.id.toString(16) ?? ''}`);
+    await lab.until(() => lab.slot(leader).status?.voters.length === 2);
+    await lab.type(`play isolate ${leader}`, 'second');
+    await lab.pass(1000);
+    const answer = await whyOf(lab.inquiry, { type: 'member', name: leader });
+    expect(factsOf(answer, 'claims')).toMatchObject([{ member: leader, hears: [] }]);
+    expect(factsOf(answer, 'will-step-down')).toEqual([]);
+    await lab.until(() => lab.slot(leader).life !== 'up');
+    expect(lab.items.filter(({ fact }) => fact.type === 'stepped-down')).toEqual([]);
+  });
+});
+
 describe('a candidate', () => {
   it('last heard from the leader that was killed', async () => {
     const lab = new LiveLab(7);
