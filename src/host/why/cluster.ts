@@ -6,6 +6,7 @@ import {
   about,
   askRaft,
   happened,
+  idName,
   leaderOf,
   majorityOf,
   slotNamed,
@@ -73,8 +74,16 @@ export function whyNoLeader(q: Inquiry, near: Slot | undefined): readonly WhyRea
   const needed = majorityOf(voters.count);
   const living = voters.slots.filter((slot) => slot.life === 'up');
   const gone = voters.slots.filter((slot) => slot.life !== 'up');
+  // Who was added and never started is known by its id alone.
+  const unborn = (asks.status?.voters ?? []).filter((id) => slotOfId(q, id) === undefined).map((id) => idName(q, id));
   const reasons: WhyReason[] = [
-    state(q, { type: 'alive', up: living.map(({ name }) => name), down: gone.map(({ name }) => name), needed, of: voters.count }),
+    state(q, {
+      type: 'alive',
+      up: living.map(({ name }) => name),
+      down: [...gone.map(({ name }) => name), ...unborn],
+      needed,
+      of: voters.count,
+    }),
     ...gone.flatMap((slot) => happened(q, lifeBefore(q, slot.actor, q.end).known)),
   ];
   if (living.length < needed) return reasons;
@@ -199,8 +208,14 @@ async function memberReasons(q: Inquiry, slot: Slot, what: MemberState, behind: 
       return { reasons: whyNoLeader(q, slot), root: undefined };
     case 'behind':
     case 'follower': {
-      const found = q.index.lastRaft(q.end, slot.actor, ['leader-found']);
       const { lead = NO_NODE, term = 0 } = slot.status ?? {};
+      // Who learns of a leader and of its term by one message becomes its follower at once, and finds none.
+      const found = q.index.lastRaft(
+        q.end,
+        slot.actor,
+        ['leader-found', 'became-follower'],
+        (event) => event.term === term && (event.type === 'leader-found' ? event.leader : event.lead) === lead,
+      );
       const follows =
         lead === NO_NODE
           ? []

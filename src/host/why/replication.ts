@@ -196,12 +196,15 @@ export function whyAppendRefused(q: Inquiry, known: Known): readonly WhyReason[]
   const leader = idName(q, peer);
   const mismatch = about({ type: 'log-mismatch', follower, leader, index, leaderTerm: logTerm, ownTerm }, refusal);
   // A refusal that comes late changes nothing.
-  const back = q.index
+  const after = q.index
     .between(known.place, Math.min(known.place + 8, q.end))
-    .find((each) => each.cause === known.cause && each.actor === known.actor && isRaft(each, ['progress-decreased']));
-  return back !== undefined && isRaft(back, ['progress-decreased'])
-    ? [mismatch, about({ type: 'backs-up', leader, follower, to: back.raft.progress.next - 1 }, back)]
-    : [mismatch];
+    .filter((each) => each.cause === known.cause && each.actor === known.actor);
+  const back = after.find((each) => isRaft(each, ['progress-decreased']));
+  if (back === undefined) return [mismatch];
+  // Where its log does not reach back that far, it tries no further append.
+  const snapshot = after.find((each) => isRaft(each, ['snapshot-sent']));
+  if (snapshot !== undefined) return [mismatch, ...whySnapshot(q, snapshot, snapshot.raft)];
+  return [mismatch, about({ type: 'backs-up', leader, follower, to: back.raft.progress.next - 1 }, back)];
 }
 
 /** The refusal at the follower whose answer the leader received. */

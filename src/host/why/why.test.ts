@@ -391,9 +391,9 @@ describe('a member', () => {
     await lab.type(putLine(lab, leader, 'a'));
     await lab.pass(SECOND / 2);
     await lab.type(`play restart ${follower}`);
-    await lab.pass(1000);
+    await lab.until(() => lab.slot(follower).life === 'up' && (lab.slot(follower).status?.lead ?? 0n) !== 0n);
     const answer = await whyOf(lab.inquiry, { type: 'member', name: follower });
-    expect(factsOf(answer, 'missing-ack').map(({ reason }) => reason)).not.toContain('lost');
+    expect(factsOf(answer, 'missing-ack')).toMatchObject([{ voter: follower, reason: 'missed' }]);
   });
 
   it('that lacks entries refuses what a new leader wants to append after them, for want of an entry', async () => {
@@ -409,7 +409,58 @@ describe('a member', () => {
     await lab.type(`play restart ${follower}`);
     await lab.until(() => lab.leader === next);
     await lab.pass(SECOND / 5);
-    expect(lab.fact('append-refused').fact).toMatchObject({ from: follower, missing: true });
+    const refused = lab.fact('append-refused');
+    expect(refused.fact).toMatchObject({ from: follower, missing: true });
+    const answer = await whyOf(lab.inquiry, eventOf(refused));
+    expect(factsOf(answer, 'log-mismatch')).toMatchObject([{ follower, leader: next, ownTerm: 0 }]);
+    expect(factsOf(answer, 'backs-up')).toMatchObject([{ follower, leader: next }]);
+  });
+
+  it('that lacks what a new leader has compacted gets a snapshot for its refusal, and no earlier append', async () => {
+    const lab = new LiveLab(7, { snapshotCount: 4, snapshotCatchUpEntries: 1 });
+    const leader = await lab.untilLeader();
+    await lab.pass(SECOND / 2);
+    const [follower = '', next = ''] = lab.run.world.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+    await lab.type(`play kill ${follower}`);
+    for (let n = 0; n < 10; n++) {
+      await lab.pass(SECOND / 10);
+      await lab.type(putLine(lab, leader, `k${n}`));
+    }
+    await lab.pass(SECOND / 2);
+    await lab.type(`play kill ${leader}`);
+    await lab.type(`play restart ${follower}`);
+    await lab.until(() => lab.leader === next);
+    await lab.until(() => lab.items.some(({ fact }) => fact.type === 'snapshot-sent'));
+    const answer = await whyOf(lab.inquiry, eventOf(lab.fact('append-refused')));
+    expect(factsOf(answer, 'backs-up')).toEqual([]);
+    expect(factsOf(answer, 'needs-snapshot')).toMatchObject([{ member: follower }]);
+  });
+
+  it('that learns of a leader and its term by one message follows it since that message', async () => {
+    const { lab, leader, friend } = await minority();
+    await lab.until(() => lab.leader !== leader && lab.leader !== undefined);
+    await lab.pass(SECOND / 5);
+    const healed = lab.run.playhead;
+    await lab.type('play heal', 'second');
+    await lab.pass(SECOND);
+    const { reasons, chain } = await whyOf(lab.inquiry, { type: 'member', name: friend });
+    const follows = reasons.find(({ fact }) => fact.type === 'follows');
+    expect(follows?.fact).toEqual({ type: 'follows', member: friend, leader: lab.leader, term: 3 });
+    expect(follows?.at).toBeGreaterThan(healed);
+    expect(chain[0]?.fact).toMatchObject({ type: 'message', from: lab.leader, to: friend });
+  });
+
+  it('that was added and never started is a voter that does not run', async () => {
+    const lab = new LiveLab(7);
+    const leader = await lab.untilLeader();
+    await lab.pass(6 * SECOND);
+    await lab.type('etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:42380');
+    await lab.pass(SECOND);
+    await lab.type(`play kill ${leader}`);
+    await lab.pass(SECOND / 10);
+    const [alive] = factsOf(await whyOf(lab.inquiry, undefined), 'alive');
+    expect(alive).toMatchObject({ needed: 3, of: 4 });
+    expect(alive?.down).toHaveLength(2);
   });
 
   it('that is down was killed, by a command', async () => {
