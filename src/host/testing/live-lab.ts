@@ -3,7 +3,7 @@
 import { CheckpointSpacing } from '#host/past/checkpoint-spacing.ts';
 import { ChunkPool } from '#host/past/chunk-pool.ts';
 import { Past } from '#host/past/past.ts';
-import { replayTo, type Replay } from '#host/past/replay/replica.ts';
+import type { Replay } from '#host/past/replay/replica.ts';
 import { AskedInstant } from '#host/past/replay/asked-instant.ts';
 import { SHELL } from '#host/terminal/shell.ts';
 import { LiveRun } from '#host/run/live-run.ts';
@@ -30,6 +30,7 @@ export class LiveLab {
   onInstant: ((run: LiveRun) => void) | undefined;
   readonly #spacing: CheckpointSpacing;
   readonly #askedInstant = new AskedInstant();
+  readonly #shownInstant = new AskedInstant();
 
   /** @param commands that the run has from its beginning, with their times */
   constructor(seed: number, options: Partial<RunOptions> = {}, commands: readonly TimedCommand[] = []) {
@@ -57,9 +58,9 @@ export class LiveLab {
     return inquiryOf(this.run, this.run.window, (at) => this.recall(at));
   }
 
-  /** What is asked while an earlier instant is looked at. */
+  /** What is asked while an earlier instant is looked at; what was looked at before is played on, if that is nearer. */
   async lookingBack(at: number): Promise<Inquiry | undefined> {
-    const shown = await replayTo(at, this.#replay);
+    const shown = await this.#shownInstant.at(at, this.#replay);
     return shown && inquiryOf(shown, this.run.window, (earlier) => this.recall(earlier));
   }
 

@@ -23,6 +23,8 @@ const CLAIMS: Claims<Kind> = {
   ...REQUEST_CLAIMS,
 };
 
+export const REASON_KINDS: readonly string[] = Object.keys(CLAIMS);
+
 /** Whether what a reason says is so. */
 export function holds(fact: WhyFact, moment: Moment): boolean | Promise<boolean> {
   const check = CLAIMS[fact.type] as (fact: WhyFact, moment: Moment) => boolean | Promise<boolean>; // the one of its type

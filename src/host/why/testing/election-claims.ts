@@ -1,6 +1,6 @@
 /** What the reasons about elections say, held against the run. */
 
-import { slotOf, type Still } from '#host/why/testing/witness.ts';
+import { slotOf, upTo, type Still } from '#host/why/testing/witness.ts';
 import type { Claims } from '#host/why/testing/claims.ts';
 import type { Journey, Moment } from '#host/why/testing/moment.ts';
 import type { LogPosition, SilenceReason } from '#view/why/why.ts';
@@ -19,25 +19,19 @@ export function isSilent(m: Moment, member: string, to: string, reason: SilenceR
     case 'cut':
       return m.isCut(member, to);
     case 'lost':
-    case 'missed':
-      return m
-        .trace('message-lost')
-        .some(
-          ({ event, at }) =>
-            event.from === m.actor(member) &&
-            event.to === m.actor(to) &&
-            (event.reason === 'dead') === (reason === 'missed') &&
-            !hasArrived(m, member, to, at),
-        );
+    case 'missed': {
+      const ends = upTo(m.witness.endedOn(m.actor(member), m.actor(to)), m.at);
+      const arrived = ends.findLast(({ event, at }) => event.type === 'message-delivered' && at < m.at)?.at ?? 0;
+      return ends.some(
+        ({ event, at }) => event.type === 'message-lost' && (event.reason === 'dead') === (reason === 'missed') && at >= arrived,
+      );
+    }
     case 'not-leading':
       return m.wasSlot(member, ({ status }) => status?.role !== 'leader');
     case 'unknown':
       return true;
   }
 }
-
-const hasArrived = (m: Moment, from: string, to: string, since: number): boolean =>
-  m.trace('message-delivered').some(({ event, at }) => event.from === m.actor(from) && event.to === m.actor(to) && at > since && at < m.at);
 
 export const ELECTION_CLAIMS: Claims<
   | 'timed-out'
@@ -67,15 +61,11 @@ export const ELECTION_CLAIMS: Claims<
     // its thaw.
     const since = clockOf(m, member, told.at) - micros + (2 * micros) / ticks;
     // Who leads an older term, or was removed, is not heard.
-    return m.heard(member).every(({ at, event }) => {
+    const last = upTo(m.heard(member), told.at - 1).findLast(({ at, event }) => {
       const sent = m.witness.get(event.sent)?.event;
-      return (
-        at >= told.at ||
-        clockOf(m, member, at) <= since ||
-        (sent?.type === 'message-sent' && sent.term < term) ||
-        !isVoterOf(m, member, event.from, at)
-      );
+      return !(sent?.type === 'message-sent' && sent.term < term) && isVoterOf(m, member, event.from, at);
     });
+    return last === undefined || clockOf(m, member, last.at) <= since;
   },
   'asked-to-campaign': ({ member, by }, m) => {
     if (by === 'visitor') return m.trace('timeout-forced').some(({ event }) => event.member === m.actor(member));
@@ -92,9 +82,9 @@ export const ELECTION_CLAIMS: Claims<
   },
   silent: ({ member, to, reason }, m) => isSilent(m, member, to, reason),
   'pre-vote-won': ({ member, granted, voters }, m) => {
-    const event = m.told?.event;
-    if (event?.type !== 'votes-counted' || event.message !== 'MsgPreVoteResp' || event.granted !== granted) return false;
-    return granted >= majority(voters) && isVoters(m, member, voters);
+    const { told } = m;
+    if (told?.event.type !== 'votes-counted' || told.event.message !== 'MsgPreVoteResp' || told.event.granted !== granted) return false;
+    return told.actor === m.actor(member) && granted >= majority(voters) && votersAt(m, told.actor, told.at).includes(voters);
   },
   ballot: ({ voter, candidate, granted, pre }, m) => {
     const { told } = m;
@@ -132,7 +122,10 @@ export const ELECTION_CLAIMS: Claims<
     if (voter === votedFor) return m.core('became-candidate').some((told) => told.actor === actor && told.event.term === term);
     return m
       .core('vote-cast')
-      .some((told) => told.actor === actor && told.event.message === 'MsgVote' && m.idName(told.event.peer) === votedFor);
+      .some(
+        (told) =>
+          told.actor === actor && told.event.message === 'MsgVote' && told.event.term === term && m.idName(told.event.peer) === votedFor,
+      );
   },
   'compared-logs': ({ voter, own, candidate, theirs, behind }, m) => {
     const isOwn = m.wasSlot(voter, ({ status }) => status?.lastIndex === own.index && status.lastTerm === own.term);
@@ -170,11 +163,19 @@ export const ELECTION_CLAIMS: Claims<
   },
   follows: ({ member, leader, term }, m) => {
     const { told } = m;
+    const isHeard = upTo(m.heard(member), told?.at ?? m.at).some((heard) => {
+      const sent = m.witness.get(heard.event.sent);
+      return sent?.event.type === 'message-sent' && sent.event.term === term && sent.actor === m.actor(leader);
+    });
+    if (told === undefined) return isHeard;
+    // An event that is named is the one at which it did so.
+    const { event, actor } = told;
+    if (event.type !== 'leader-found' && event.type !== 'became-follower') return false;
     return (
-      told?.event.type === 'leader-found' &&
-      told.actor === m.actor(member) &&
-      m.idName(told.event.leader) === leader &&
-      told.event.term === term
+      isHeard &&
+      actor === m.actor(member) &&
+      m.idName(event.type === 'leader-found' ? event.leader : event.lead) === leader &&
+      event.term === term
     );
   },
   'split-vote': ({ term, candidates }, m) =>
@@ -212,8 +213,6 @@ function timersOf(still: Still): readonly { readonly name: string; readonly fire
     return [{ name, fires: clock.since + Math.ceil((shown - clock.base) / clock.rate) }];
   });
 }
-
-const isVoters = (m: Moment, member: string, count: number): boolean => m.was((still) => votersBy(still, member) === count);
 
 /** How many voters a member's configuration had around an instant. */
 const votersAt = (m: Moment, actor: number, at: number): readonly number[] =>

@@ -3,24 +3,32 @@
 import type { Claims } from '#host/why/testing/claims.ts';
 import { isSilent } from '#host/why/testing/election-claims.ts';
 import type { Moment } from '#host/why/testing/moment.ts';
+import type { Told } from '#host/why/testing/witness.ts';
 import type { WhyFact } from '#view/why/why.ts';
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
 
 /** Whether the last message that carried an entry, or told that it was there, was lost. */
 function isLost(m: Moment, { voter, leader, index }: Missing, missed: boolean): boolean {
-  const carried = m
-    .journeys(leader, voter, ['MsgApp'])
-    .findLast(({ sent: { event } }) => event.index < index && index <= event.index + event.entries);
-  const told = m.journeys(voter, leader, ['MsgAppResp']).findLast(({ sent: { event } }) => !event.reject && event.index >= index);
-  return [carried, told].some((way) => way?.end?.event.type === 'message-lost' && (way.end.event.reason === 'dead') === missed);
+  const carried = m.sent(leader, voter, ['MsgApp']).findLast(({ event }) => event.index < index && index <= event.index + event.entries);
+  const told = m.sent(voter, leader, ['MsgAppResp']).findLast(({ event }) => !event.reject && event.index >= index);
+  return [carried, told]
+    .map((sent) => sent && m.endOf(sent)?.event)
+    .some((end) => end?.type === 'message-lost' && (end.reason === 'dead') === missed);
+}
+
+/** The core hears of a flush late, if its term changed meanwhile. */
+function isFlushOf({ witness }: Moment, completed: Told, index: number): boolean {
+  const submitted = witness.get(witness.get(completed.cause)?.cause ?? 0)?.event;
+  return submitted?.type === 'save-submitted' && submitted.sync && submitted.entries > 0 && submitted.lastIndex >= index;
 }
 
 /** Whether a member had an entry on its disk by an instant: it wrote it, read it, or got it with a snapshot. */
 function hadDurable(m: Moment, member: string, index: number): boolean {
   const actor = m.actor(member);
   return (
-    m.core('entries-durable').some((told) => told.actor === actor && told.event.index >= index) ||
+    m.core('entries-durable').findLast((told) => told.actor === actor && told.event.index >= index) !== undefined ||
+    m.trace('save-completed').some((told) => told.actor === actor && isFlushOf(m, told, index)) ||
     m.trace('recovered').some((told) => told.actor === actor && told.event.lastIndex >= index) ||
     m.trace('snapshot-applied').some((told) => told.actor === actor && told.event.index >= index) ||
     m.core('raft-started').some((told) => told.actor === actor && told.event.lastIndex >= index)
@@ -36,8 +44,8 @@ const MISSING: {
   cut: (m, { voter, leader }) => m.isCut(voter, leader) || m.isCut(leader, voter),
   // What has come in this instant may not have been read.
   'on-the-way': (m, { voter, leader }) =>
-    [...m.journeys(leader, voter, ['MsgApp', 'MsgSnap']), ...m.journeys(voter, leader, ['MsgAppResp'])].some(
-      ({ end }) => end === undefined,
+    [m.sent(leader, voter, ['MsgApp', 'MsgSnap']), m.sent(voter, leader, ['MsgAppResp'])].some(
+      (way) => way.findLast((sent) => m.endOf(sent) === undefined) !== undefined,
     ),
   saving: (m, { voter, index }) =>
     m.wasSlot(voter, ({ status }) => status !== undefined && status.saving !== 0 && status.lastIndex >= index),
@@ -134,13 +142,13 @@ export const LOG_CLAIMS: Claims<
   },
   'backs-up': ({ leader, follower, to }, m) => {
     const { told } = m;
-    const next = m.witness
-      .trace('message-sent')
-      .find(
-        ({ actor, place, event }) =>
-          place > (told?.place ?? 0) && actor === m.actor(leader) && event.message === 'MsgApp' && m.idName(event.to) === follower,
-      );
-    return told?.event.type === 'progress-decreased' && (next === undefined || next.event.index <= to);
+    if (told?.event.type !== 'progress-decreased') return false;
+    const later = ['MsgApp', 'MsgSnap']
+      .flatMap((message) => m.witness.sentBy(m.actor(leader), message))
+      .filter(({ place, event }) => place > told.place && m.idName(event.to) === follower);
+    // Appends that were made before the refusal was read leave together with the new one.
+    const first = Math.min(...later.map(({ at }) => at));
+    return later.length === 0 || later.some(({ at, event }) => at === first && event.message === 'MsgApp' && event.index <= to);
   },
   conflict: ({ member, index, ownTerm, newTerm }, m) => {
     const event = m.told?.event;

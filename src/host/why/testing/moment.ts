@@ -9,6 +9,7 @@ import {
   isCut,
   nameOfId,
   slotOf,
+  upTo,
   type CoreTold,
   type SlotSnapshot,
   type Still,
@@ -19,9 +20,6 @@ import {
 
 /** Asks a member as it was at an instant. */
 export type Ask = (at: number, actor: number, question: Inspection) => Promise<Plain>;
-
-/** Messages by which a leader is heard. */
-const FROM_LEADER: ReadonlySet<string> = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
 
 export class Moment {
   readonly at: number;
@@ -90,25 +88,28 @@ export class Moment {
 
   /** What a leader sent and a member got, in order. */
   heard(member: string): readonly TraceTold<'message-delivered'>[] {
-    const to = this.actor(member);
-    return this.trace('message-delivered').filter(({ event }) => {
-      const sent = event.to === to ? this.witness.get(event.sent)?.event : undefined;
-      return sent?.type === 'message-sent' && FROM_LEADER.has(sent.message);
-    });
+    return upTo(this.witness.heardBy(this.actor(member)), this.at);
   }
 
-  /** Messages between two members with how they ended, if they did by now. */
-  journeys(from: string, to: string, messages: readonly string[]): readonly Journey[] {
+  /** Messages between two members, in order. */
+  sent(from: string, to: string, messages: readonly string[]): readonly TraceTold<'message-sent'>[] {
     const sender = this.actor(from);
-    const ids = new Set(this.stills.flatMap((still) => slotOf(still, to)?.status?.id ?? []));
-    return this.trace('message-sent')
-      .filter(({ actor, event }) => actor === sender && messages.includes(event.message) && [...ids].some((id) => id === event.to))
-      .map((sent) => ({ sent, end: this.endOf(sent) }));
+    const ids: readonly bigint[] = this.stills.flatMap((still) => slotOf(still, to)?.status?.id ?? []);
+    return messages
+      .flatMap((message) => upTo(this.witness.sentBy(sender, message), this.at).filter(({ event }) => ids.includes(event.to)))
+      .sort((a, b) => a.place - b.place);
+  }
+
+  /** The same with how they ended, if they did by now. */
+  journeys(from: string, to: string, messages: readonly string[]): readonly Journey[] {
+    return this.sent(from, to, messages).map((sent) => ({ sent, end: this.endOf(sent) }));
   }
 
   /** How a message ended: a doubled one with its first arrival. */
   endOf(sent: Told): Told | undefined {
-    const ends = this.witness.effectsOf(sent.id).filter(({ event, at }) => at <= this.at && /^message-(delivered|lost)$/.test(event.type));
+    const ends = this.witness
+      .effectsOf(sent.id)
+      .filter(({ event, at }) => at <= this.at && (event.type === 'message-delivered' || event.type === 'message-lost'));
     return ends.find(({ event }) => event.type === 'message-delivered') ?? ends[0];
   }
 
@@ -130,14 +131,4 @@ export class Moment {
 export interface Journey {
   readonly sent: TraceTold<'message-sent'>;
   readonly end: Told | undefined;
-}
-
-function upTo<T extends Told>(list: readonly T[], at: number): readonly T[] {
-  let [low, high] = [0, list.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((list[middle]?.at ?? Infinity) <= at) low = middle + 1;
-    else high = middle;
-  }
-  return list.slice(0, low);
 }

@@ -7,53 +7,75 @@ import type { Prng } from '#kernel/prng.ts';
 import type { ReadableRun } from '#host/frame/readable-run.ts';
 import type { Inquiry } from '#host/why/inquiry.ts';
 import type { Moment } from '#host/why/testing/moment.ts';
-import { isCut, slotOf, type Told, type Witness } from '#host/why/testing/witness.ts';
+import { countUpTo, isCut, slotOf, upTo, type Told, type Witness } from '#host/why/testing/witness.ts';
 import type { Slot } from '#sim/state/slot.ts';
 import type { FeedItem } from '#view/feed.ts';
 import type { Selection } from '#view/selection.ts';
 import type { WhyQuestion } from '#view/why/why.ts';
 
-/** Drawn from the newest half of the time as often as from all of it. */
-function draw<T>(random: Prng, list: readonly T[], count: number): readonly T[] {
-  if (list.length === 0) return [];
+/** Drawn from the newest tenth of a list, up to `end`, as often as from all of it. */
+function draw<T>(random: Prng, list: readonly T[], count: number, end = list.length): readonly T[] {
+  if (end === 0) return [];
   return Array.from({ length: count }, (_, n) => {
-    const from = n % 2 === 0 ? 0 : Math.floor(list.length * 0.9);
-    return list[from + random.nextBelow(list.length - from)] as T; // within the list
+    const from = n % 2 === 0 ? 0 : Math.floor(end * 0.9);
+    return list[from + random.nextBelow(end - from)] as T; // within the list
   });
 }
 
-/** Everything of a kind is asked about once, of what there are many some that are drawn. */
+/** An event of a kind that is drawn first: a vote is as likely as one of the thousand saves. */
+function ofAnyKind(random: Prng, items: readonly FeedItem[]): readonly FeedItem[] {
+  const kinds = new Set<string>();
+  for (const { fact } of items) kinds.add(fact.type);
+  const [kind] = draw(random, [...kinds], 1);
+  return draw(
+    random,
+    items.filter(({ id, fact }) => id !== 0 && fact.type === kind),
+    1,
+  );
+}
+
+/**
+ * Everything of a kind is asked about once, of what there are many some that are drawn.
+ * @param share of these that is kept, at random; the cluster as a whole is always asked about
+ */
 export async function selectionsAt(
   { run: shown, now }: Inquiry,
   items: readonly FeedItem[],
   witness: Witness,
   random: Prng,
+  share: number,
 ): Promise<readonly (Selection | undefined)[]> {
   const { slots, clients } = shown.world.core;
-  const past = <T extends { readonly at: number }>(list: readonly T[]): readonly T[] =>
-    list.slice(0, list.findLastIndex(({ at }) => at <= now) + 1);
-  const ids = (list: readonly Told[], count: number): readonly number[] => draw(random, past(list), count).map(({ id }) => id);
-  const members = slots.map(({ name }): Selection => ({ type: 'member', name }));
-  const links = draw(random, slots, 3).flatMap(({ name: from }) =>
+  const isKept = (): boolean => random.nextFloat() < share;
+  const some = <T>(list: readonly T[], count: number, end = list.length): readonly T[] => draw(random, list, count, end).filter(isKept);
+  const past = <T extends { readonly at: number }>(list: readonly T[], count: number): readonly T[] =>
+    some(list, count, countUpTo(list, now));
+  const eventOf = ({ id, at }: Pick<Told, 'id' | 'at'>): Selection => ({ type: 'event', id, at });
+  const links = some(slots, 3).flatMap(({ name: from }) =>
     draw(random, slots, 1).flatMap(({ name: to }): readonly Selection[] => (from === to ? [] : [{ type: 'link', from, to }])),
   );
-  const events = draw(
-    random,
-    past(items).filter(({ id }) => id !== 0),
-    12,
-  ).map(({ id, at }): Selection => ({ type: 'event', id, at }));
-  const stored = (await Promise.all(draw(random, slots, 2).map((slot) => storedIn(shown, slot, random)))).flat();
+  const stored = (await Promise.all(some(slots, 2).map((slot) => storedIn(shown, slot, random)))).flat();
   return [
     undefined,
-    ...members,
+    ...slots.filter(isKept).map(({ name }): Selection => ({ type: 'member', name })),
     ...links,
-    ...events,
+    ...past(items, 8)
+      .filter(({ id }) => id !== 0)
+      .map(eventOf),
+    ...Array.from({ length: 6 })
+      .filter(isKept)
+      .flatMap(() => ofAnyKind(random, upTo(items, now)))
+      .map(eventOf),
     ...stored,
-    ...ids(witness.trace('message-sent'), 5).map((id): Selection => ({ type: 'message', id })),
-    ...ids(witness.trace('message-lost'), 2).map((id): Selection => ({ type: 'event', id, at: witness.get(id)?.at ?? 0 })),
-    ...ids(witness.trace('call-opened'), 5).map((id): Selection => ({ type: 'request', id })),
-    ...draw(random, [...clients.values()], 1).map(({ name }): Selection => ({ type: 'client', name })),
-    ...draw(random, past(witness.core('became-candidate')), 2).map(({ event }): Selection => ({ type: 'term', term: event.term })),
+    ...past(witness.trace('message-sent'), 5).map(({ id }): Selection => ({ type: 'message', id })),
+    ...past(witness.trace('message-lost'), 2).map(eventOf),
+    ...past(witness.trace('call-opened'), 5).map(({ id }): Selection => ({ type: 'request', id })),
+    ...[...past(witness.trace('call-opened'), 1), ...past(witness.trace('request-answered'), 1)].map(({ id }): Selection => ({
+      type: 'message',
+      id,
+    })),
+    ...some([...clients.values()], 1).map(({ name }): Selection => ({ type: 'client', name })),
+    ...past(witness.core('became-candidate'), 2).map(({ event }): Selection => ({ type: 'term', term: event.term })),
   ];
 }
 
@@ -80,6 +102,12 @@ async function storedIn(shown: ReadableRun, { name: member, actor, status }: Slo
       watch,
     })),
   ];
+}
+
+/** Whether what is selected, or what led to it, came no later than the oldest that is in memory (virtual µs). */
+export function isForgotten(selection: Selection | undefined, witness: Witness, since: number): boolean {
+  const told = selection !== undefined && 'id' in selection && selection.type !== 'lease' ? witness.get(selection.id) : undefined;
+  return told !== undefined && since > 0 && (witness.get(told.cause) ?? told).at <= since;
 }
 
 /** Whether a question is asked of something that is so. */

@@ -1,33 +1,33 @@
 /** A run under random faults, played as the page plays it, with a witness of all that happens. */
 
 import { runChaos } from '#checker/chaos/run.ts';
-import { DEFAULT_MIX, FAULT_MIXES } from '#checker/faults/mix.ts';
+import type { FaultMix } from '#checker/faults/mix.ts';
 import { seedPlan } from '#checker/chaos/seed-plan.ts';
 import { createPrng } from '#kernel/prng.ts';
 import { LiveLab } from '#host/testing/live-lab.ts';
 import { Witness } from '#host/why/testing/witness.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
-/** The mixes that differ in what they do to a cluster. */
-const MIXES = ['default', 'every', 'every', 'membership', 'seldom', 'votes', 'power', 'restarts', 'isolated-leader', 'default'];
-
 export interface RandomRun {
   readonly lab: LiveLab;
   readonly witness: Witness;
-  readonly mix: string;
+  /** Of the claims about earlier instants that were held against it. */
+  readonly verdicts: Map<string, boolean | Promise<boolean>>;
   /** Virtual µs. */
   readonly endsAt: number;
 }
 
 /** @param micros virtual time under faults */
-export function randomRun(seed: number, micros: number): RandomRun {
+export function randomRun(seed: number, mix: FaultMix, micros: number): RandomRun {
   const random = createPrng(seed, 'why/run');
-  const mix = MIXES[random.nextBelow(MIXES.length)] ?? 'default';
   const witness = new Witness();
-  const plan = seedPlan(seed, [3, 5, 3, 4][random.nextBelow(4)] ?? 3, micros, FAULT_MIXES[mix] ?? DEFAULT_MIX, []);
+  const plan = seedPlan(seed, [3, 5, 3, 4][random.nextBelow(4)] ?? 3, micros, mix, []);
+  // Requests are most of what a run costs, and faults most of what is asked about: in most runs clients rest longer.
+  const rest = [1, 4, 4][random.nextBelow(3)] ?? 1;
+  const traffic = plan.traffic && { ...plan.traffic, pauseMs: plan.traffic.pauseMs * rest };
   const sink = { block: (bytes: Uint8Array): void => witness.take(bytes) };
-  const { spec, endedAt } = runChaos({ ...plan, sink }, createEtcdHost());
+  const { spec, endedAt } = runChaos({ ...plan, mix: { ...mix, pauseMs: mix.pauseMs * rest }, traffic, sink }, createEtcdHost());
   const lab = new LiveLab(spec.seed, spec.options, spec.commands);
   lab.onInstant = (run) => witness.look(run.played, run.world.core);
-  return { lab, witness, mix, endsAt: endedAt };
+  return { lab, witness, endsAt: endedAt, verdicts: new Map() };
 }

@@ -5,7 +5,7 @@ import { fromUtf8, utf8 } from '#kernel/bytes.ts';
 import type { Claims } from '#host/why/testing/claims.ts';
 import { isSilent } from '#host/why/testing/election-claims.ts';
 import type { Moment } from '#host/why/testing/moment.ts';
-import type { Told } from '#host/why/testing/witness.ts';
+import { slotOf, type Told } from '#host/why/testing/witness.ts';
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
 const sorted = (names: readonly string[]): string => [...names].sort().join();
@@ -110,7 +110,7 @@ export const NETWORK_CLAIMS: Claims<
     const ends = m.witness
       .effectsOf(sent.id)
       .filter(({ event, at }) => at <= m.at && /^(message-|call-)(delivered|lost)$/.test(event.type));
-    if (state === 'travels') return ends.every(({ at }) => at === m.at);
+    if (state === 'travels') return to !== '' && ends.every(({ at }) => at === m.at);
     return ends.some(({ event, at }) => {
       if (at - sent.at !== micros) return false;
       if (event.type === 'message-lost')
@@ -120,8 +120,9 @@ export const NETWORK_CLAIMS: Claims<
   },
   alive: ({ up, down, needed, of }, m) =>
     needed === majority(of) &&
+    up.length + down.length === of &&
     up.every((name) => m.wasSlot(name, ({ life }) => life === 'up')) &&
-    down.every((name) => m.wasSlot(name, ({ life }) => life !== 'up')) &&
+    down.every((name) => m.was((still) => slotOf(still, name)?.life !== 'up')) &&
     m.was((still) => still.slots.some(({ status }) => status?.voters.length === of)),
   // No member can gather a majority of those that run.
   split: ({ sides, needed }, m) =>

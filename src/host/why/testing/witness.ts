@@ -42,6 +42,8 @@ export interface Still {
 }
 
 const NO_WAYS: ReadonlySet<string> = new Set();
+/** Messages by which a leader is heard. */
+const FROM_LEADER: ReadonlySet<string> = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
 
 /** Mutable: it is told of each instant. */
 export class Witness {
@@ -49,6 +51,9 @@ export class Witness {
   readonly #trace = new Map<string, Told[]>();
   readonly #core = new Map<string, Told[]>();
   readonly #effects = new Map<number, Told[]>();
+  readonly #sent = new Map<string, Told[]>();
+  readonly #ended = new Map<string, Told[]>();
+  readonly #heard = new Map<number, Told[]>();
   readonly #stills: Still[] = [];
   readonly #names = new Map<number, string>();
   #places = 0;
@@ -67,7 +72,17 @@ export class Witness {
       this.#byId.set(told.id, told);
       push(raft === undefined ? this.#trace : this.#core, told.event.type, told);
       push(this.#effects, told.cause, told);
+      this.#noteMessage(told);
     });
+  }
+
+  #noteMessage(told: Told): void {
+    const { actor, event } = told;
+    if (event.type === 'message-sent') push(this.#sent, `${actor}/${event.message}`, told);
+    if (event.type === 'message-delivered' || event.type === 'message-lost') push(this.#ended, `${event.from}>${event.to}`, told);
+    if (event.type !== 'message-delivered') return;
+    const sent = this.get(event.sent)?.event;
+    if (sent?.type === 'message-sent' && FROM_LEADER.has(sent.message)) push(this.#heard, event.to, told);
   }
 
   /** An instant was played. */
@@ -110,16 +125,31 @@ export class Witness {
     return (this.#core.get(type) ?? []) as unknown as readonly CoreTold<K>[]; // as above
   }
 
+  /** The messages of one type that an actor sent, in order. */
+  sentBy(actor: number, message: string): readonly TraceTold<'message-sent'>[] {
+    return (this.#sent.get(`${actor}/${message}`) ?? []) as unknown as readonly TraceTold<'message-sent'>[]; // as above
+  }
+
+  /** Arrivals and losses on the way from one actor to another, in order. */
+  endedOn(from: number, to: number): readonly TraceTold<'message-delivered' | 'message-lost'>[] {
+    return (this.#ended.get(`${from}>${to}`) ?? []) as unknown as readonly TraceTold<'message-delivered' | 'message-lost'>[]; // as above
+  }
+
+  /** What a leader sent and an actor got, in order. */
+  heardBy(actor: number): readonly TraceTold<'message-delivered'>[] {
+    return (this.#heard.get(actor) ?? []) as unknown as readonly TraceTold<'message-delivered'>[]; // as above
+  }
+
   /** How everything stood up to an instant: after it, and before it if something happened in it. */
   stills(at: number): readonly Still[] {
-    const last = this.#stills.findLastIndex((still) => still.at <= at);
+    const last = countUpTo(this.#stills, at) - 1;
     const [before, after] = [this.#stills[last - 1], this.#stills[last]];
     return after === undefined ? [] : before === undefined || after.at < at ? [after] : [after, before];
   }
 
-  /** The end of what is known. */
+  /** The end of the trace, which is known before the run is played for the questions. */
   get until(): number {
-    return this.#stills.at(-1)?.at ?? 0;
+    return this.#now;
   }
 }
 
@@ -128,6 +158,19 @@ function push<K>(lists: Map<K, Told[]>, key: K, told: Told): void {
   if (list === undefined) lists.set(key, [told]);
   else list.push(told);
 }
+
+/** How many of a list in the order of time came up to and with an instant. */
+export function countUpTo(list: readonly { readonly at: number }[], at: number): number {
+  let [low, high] = [0, list.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((list[middle]?.at ?? Infinity) <= at) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+export const upTo = <T extends { readonly at: number }>(list: readonly T[], at: number): readonly T[] => list.slice(0, countUpTo(list, at));
 
 /** Whether nothing gets from one actor to another. */
 export function isCut({ cut, sides }: Still, from: number, to: number): boolean {
