@@ -278,14 +278,14 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'quorum-check':
       return {
-        text: `在整个选举超时里它${fact.active.length === 0 ? '没有收到任何成员的消息' : `只收到 ${chineseList(fact.active)} 的消息`}。连同自己是 ${fact.of} 个中的 ${fact.active.length + 1} 个，多数派至少 ${fact.needed} 个。`,
+        text: `在整个选举超时里它${fact.active.length === 0 ? '没有收到其他投票成员的消息' : `只收到投票成员 ${chineseList(fact.active)} 的消息`}。连同自己是 ${fact.of} 个中的 ${fact.active.length + 1} 个，多数派至少 ${fact.needed} 个。`,
         rule: RULE.checkQuorum,
       };
     case 'will-step-down':
       return { text: `如果一直这样，${durationText(fact.micros)} 之后 ${fact.member} 会在检查多数派时退位。`, rule: RULE.checkQuorum };
     case 'claims':
       return {
-        text: `${fact.member} 是任期 ${fact.term} 的领导者，但${fact.hears.length === 0 ? '与任何成员都没有联系' : `只与 ${chineseList(fact.hears)} 有联系`}。`,
+        text: `${fact.member} 是任期 ${fact.term} 的领导者，但${fact.hears.length === 0 ? '与其他投票成员都没有联系' : `只与投票成员 ${chineseList(fact.hears)} 有联系`}。`,
       };
     case 'follows':
       return { text: `${fact.member} 收到了任期 ${fact.term} 的领导者 ${fact.leader} 的消息。`, rule: RULE.election };

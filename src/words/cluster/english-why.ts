@@ -291,7 +291,7 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'quorum-check':
       return {
-        text: `In a whole election timeout it heard from ${fact.active.length === 0 ? 'nobody' : `only ${englishList(fact.active)}`}. Counting itself, that is ${fact.active.length + 1} of ${fact.of}; a majority is ${fact.needed}.`,
+        text: `In a whole election timeout it heard from ${fact.active.length === 0 ? 'no other voter' : `no voter but ${englishList(fact.active)}`}. Counting itself, that is ${fact.active.length + 1} of ${fact.of}; a majority is ${fact.needed}.`,
         rule: RULE.checkQuorum,
       };
     case 'will-step-down':
@@ -301,7 +301,7 @@ function reason(fact: WhyFact): WhySentence {
       };
     case 'claims':
       return {
-        text: `${fact.member} leads term ${fact.term}, but is in touch with ${fact.hears.length === 0 ? 'nobody' : `only ${englishList(fact.hears)}`}.`,
+        text: `${fact.member} leads term ${fact.term}, but is in touch with ${fact.hears.length === 0 ? 'no other voter' : `no voter but ${englishList(fact.hears)}`}.`,
       };
     case 'follows':
       return { text: `${fact.member} heard from ${fact.leader} as the leader of term ${fact.term}.`, rule: RULE.election };
