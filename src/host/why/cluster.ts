@@ -131,7 +131,9 @@ function electionReasons(q: Inquiry, living: readonly Slot[]): readonly WhyReaso
   });
   const ballots = electing.flatMap((slot) => campaignBallots(q, slot));
   if (electing.length > 0) return [...split, ...ballots, ...electing.slice(0, 1).flatMap((slot) => whyCampaign(q, slot.actor, q.end))];
-  const next = living
+  // Also of a voter that was added after who asks last heard of the cluster.
+  const next = slots(q)
+    .filter(({ cluster }) => living.some((slot) => slot.cluster?.id === cluster?.id))
     .flatMap((slot) => {
       const left = timeoutIn(q, slot);
       return left === undefined ? [] : [{ slot, left }];
@@ -147,10 +149,10 @@ function electionReasons(q: Inquiry, living: readonly Slot[]): readonly WhyReaso
   ];
 }
 
-/** µs until a member's election timer fires; undefined for a leader. */
+/** µs until a member's election timer fires; undefined for a leader, and for who is no voter. */
 function timeoutIn(q: Inquiry, slot: Slot): number | undefined {
   const { status, life } = slot;
-  if (status === undefined || life !== 'up' || status.role === 'leader' || status.learner) return undefined;
+  if (status === undefined || life !== 'up' || status.role === 'leader' || !status.voters.includes(status.id)) return undefined;
   const ticks = Math.max(0, status.electionTimeout - status.electionElapsed - 1);
   const fires = worldTime(slot, status.nextTickAt + ticksToMicros(q, ticks));
   return Math.max(0, fires - q.now);

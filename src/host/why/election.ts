@@ -164,7 +164,9 @@ export function whySteppedDown(q: Inquiry, known: Known, event: RaftOf<'became-f
     const leader = slotAt(q, known.actor);
     if (check === undefined || leader === undefined) return [];
     const voters = votersOf(q, leader, known.place);
-    const active = check.event.active.map((id) => idName(q, id)).filter((name) => name !== leader.name);
+    // A learner that was heard does not count.
+    const heard = check.event.active.map((id) => idName(q, id));
+    const active = heard.filter((name) => name !== leader.name && voters.slots.some((slot) => slot.name === name));
     const silent = voters.slots
       .filter((slot) => slot !== leader && !active.includes(slot.name))
       .map((slot) => {

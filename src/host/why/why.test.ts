@@ -70,6 +70,40 @@ describe('a leader', () => {
   });
 });
 
+describe('a member that is added', () => {
+  const ADD = 'etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680';
+  /** Each line has time to end. */
+  async function typeAll(lab: LiveLab, lines: readonly string[], micros = SECOND / 2): Promise<void> {
+    for (const line of lines) {
+      await lab.type(line);
+      await lab.pass(micros);
+    }
+  }
+
+  it('as a learner does not count in a quorum check', async () => {
+    const lab = new LiveLab(7);
+    const leader = await lab.untilLeader();
+    await lab.pass(6 * SECOND);
+    await typeAll(lab, [`${ADD} --learner`, 'play start etcd-4', `play partition ${leader},etcd-4`]);
+    expect(lab.slot('etcd-4').status?.learner).toBe(true);
+    await lab.until(() => lab.items.some(({ fact }) => fact.type === 'stepped-down'));
+    const answer = await whyOf(lab.inquiry, eventOf(lab.fact('stepped-down')));
+    expect(factsOf(answer, 'quorum-check')).toEqual([{ type: 'quorum-check', member: leader, active: [], needed: 2, of: 3 }]);
+  });
+
+  it('may have the next timer to fire, also for who has not heard of it', async () => {
+    const lab = new LiveLab(7);
+    const leader = await lab.untilLeader();
+    await lab.pass(6 * SECOND);
+    const [slow = '', removed = ''] = lab.run.world.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+    await typeAll(lab, [`etcdctl member remove ${lab.slot(removed).status?.id.toString(16) ?? ''}`], 6 * SECOND);
+    await typeAll(lab, [ADD, 'play start etcd-4', `play clock ${slow} --rate 0.2`]);
+    await typeAll(lab, [`play restart ${removed}`], SECOND / 100);
+    const answer = await whyOf(lab.inquiry, { type: 'member', name: removed });
+    expect(factsOf(answer, 'next-timeout')).toMatchObject([{ member: 'etcd-4' }]);
+  });
+});
+
 describe('a leader that was removed', () => {
   it('ends before any quorum check, and none is foretold', async () => {
     const lab = new LiveLab(7);
