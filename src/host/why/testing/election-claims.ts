@@ -128,7 +128,11 @@ export const ELECTION_CLAIMS: Claims<
       );
   },
   'compared-logs': ({ voter, own, candidate, theirs, behind }, m) => {
-    const isOwn = m.wasSlot(voter, ({ status }) => status?.lastIndex === own.index && status.lastTerm === own.term);
+    // Who was thawed may append before and after it votes, all in one instant.
+    const appended = m.core('entries-appended').findLast(({ actor, place }) => actor === m.actor(voter) && place < (m.told?.place ?? 0));
+    const isOwn =
+      (appended?.at === m.at && appended.event.last === own.index && appended.event.term === own.term) ||
+      m.wasSlot(voter, ({ status }) => status?.lastIndex === own.index && status.lastTerm === own.term);
     const asked = m
       .journeys(candidate, voter, ['MsgVote', 'MsgPreVote'])
       .some(({ sent }) => sent.event.index === theirs.index && sent.event.logTerm === theirs.term);
