@@ -13,6 +13,9 @@ const leads = ({ life, status }: SlotSnapshot, term: number): boolean =>
 /** Of a band: who leads is leading, and who led was. */
 function isTrueBand({ term, leader, leaderTo }: Extract<TapeItem, { readonly type: 'term' }>, m: Moment): boolean {
   if (leader === undefined) return true;
+  // One may win and die at a crash point in one instant.
+  const won = m.core('became-leader').find(({ actor, event }) => actor === m.actor(leader) && event.term === term);
+  if (won !== undefined && won.at === leaderTo) return true;
   const stills = leaderTo === undefined ? m.stills : m.witness.stills(leaderTo);
   return stills.some((still) => still.slots.some((slot) => slot.name === leader && leads(slot, term)));
 }
