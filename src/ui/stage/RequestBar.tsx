@@ -94,7 +94,7 @@ function RequestForm(): JSX.Element {
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     request(method === 'put' ? { method, key, value } : { method, key, prefix }, endpoint);
-    // Before a room and inside another page the form has the place of the tape, and what comes of the request is to be seen.
+    // In a room and inside another page the form has the tape's place, and what comes of the request is to be seen.
     if (covers) prefer({ request: false });
   };
   return (

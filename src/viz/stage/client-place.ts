@@ -101,7 +101,7 @@ function isEndpoint(member: MemberView, endpoint: string | undefined): boolean {
   return endpoint !== undefined && (endpoint === member.name || (member.clientUrl !== '' && bare(endpoint) === bare(member.clientUrl)));
 }
 
-/** As many characters as lie over no member, no name and no other client; none where those are too few to say anything. */
+/** As many characters as lie over no member, no name and no other client; none if that is too few. */
 function charactersOf(label: LabelPlace, ring: RingLayout, shapes: readonly MemberShape[], others: readonly Point[]): number {
   const at = { ...label, y: label.y + ACTIVITY_DROP };
   const isFree = (characters: number): boolean => {
