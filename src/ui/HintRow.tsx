@@ -54,6 +54,7 @@ function useHintAction(): (hint: Hint) => void {
       case 'log':
         openPanel(playground, 'log');
         break;
+      case 'quorum-gone':
       case 'terminal':
         openPanel(playground, 'terminal');
         actions.reach('terminal');

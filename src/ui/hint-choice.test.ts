@@ -38,7 +38,7 @@ it('promises no election, and advises no healing or thawing, where no majority c
   const lost = ['a', 'b'].map((name) => member(name, 'dead', { isLost: true }));
   for (const life of ['up', 'frozen'] as const)
     for (const partition of [[], [['a', 'b'], ['c']]])
-      expect(chooseHint({ members: [...lost, member('c', life)], partition, headline: noLeader([]) }, []).id).toBe('terminal');
+      expect(chooseHint({ members: [...lost, member('c', life)], partition, headline: noLeader([]) }, []).id).toBe('quorum-gone');
 });
 
 it('does not ask to start who was removed', () => {

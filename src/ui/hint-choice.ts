@@ -33,7 +33,7 @@ function towardsQuorum({ headline }: Seen): Hint | undefined {
   if (first !== undefined) return hint('no-quorum', first, others);
   const { remedy } = headline;
   // No button helps, and no election will come: what is left to do is typed.
-  if (remedy === undefined) return hint('terminal');
+  if (remedy === undefined) return hint('quorum-gone');
   return remedy.type === 'heal' ? hint('heal') : hint('thaw', remedy.member);
 }
 

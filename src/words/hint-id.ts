@@ -7,6 +7,7 @@ export const HINT_IDS = [
   'restart',
   'crashed',
   'no-quorum',
+  'quorum-gone',
   'thaw',
   'cut',
   'write-minority',

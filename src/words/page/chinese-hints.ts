@@ -19,6 +19,10 @@ export const chineseHints: Readonly<Record<HintId, HintWords>> = {
       `能互相通信的成员不足多数派（quorum），什么都无法提交。${others.length === 0 ? '' : '一起'}重启 ${chineseList([who, ...others])} 就能恢复多数派。`,
     action: (who) => `重启 ${who}`,
   },
+  'quorum-gone': {
+    text: () => '仅靠重启无法恢复多数派。请修复缺失的成员，或从快照恢复。',
+    action: () => '打开终端',
+  },
   thaw: { text: (who) => `${who} 被冻结。在别的成员看来它和宕机一样，它自己不知道时间在走。`, action: (who) => `解冻 ${who}` },
   cut: { text: () => '把网络切成两半：只有拥有多数派的一侧能继续。', action: () => '切断网络' },
   'write-minority': { text: (who) => `向少数派一侧的 ${who} 写入一个键：请求一直挂起，最后超时。`, action: (who) => `向 ${who} 写入` },

@@ -28,6 +28,10 @@ export const englishHints: Readonly<Record<HintId, HintWords>> = {
       `Too few members can reach each other, so nothing can be committed. Restarting ${others.length === 0 ? '' : others.length === 1 ? 'both ' : 'all of '}${englishList([who, ...others])} would restore a majority.`,
     action: (who) => `Restart ${who}`,
   },
+  'quorum-gone': {
+    text: () => 'A restart alone cannot bring a majority back. Repair the missing members, or restore a snapshot.',
+    action: () => 'Open the terminal',
+  },
   thaw: {
     text: (who) => `${who} is frozen. To the others it looks dead, and it does not notice time passing.`,
     action: (who) => `Thaw ${who}`,
