@@ -186,6 +186,12 @@ describe('sentences', () => {
     expect(english.fact(item(FACTS['election-timeout'])).text).toContain('13 ticks, about 1.31 s');
   });
 
+  it('do not blame a whole network for what a member missed while it was down', () => {
+    const missed = item({ ...FACTS['message-lost'], kind: 'MsgApp', from: 'etcd-1', to: 'etcd-2', reason: 'dead' });
+    expect(english.told.fact(missed)).toBe('etcd-2 missed an append from etcd-1: it is not running.');
+    expect(chinese.fact(missed).actor).toBe('etcd-2');
+  });
+
   it('name a broken promise before who leads, however long ago it broke', () => {
     const view = (property: SafetyProperty, since: number): SafetyView => ({
       property,

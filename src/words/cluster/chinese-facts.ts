@@ -21,7 +21,7 @@ const entries = (count: number, index: number): string =>
 const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
   cut: '链路已被切断',
   loss: '网络丢包',
-  dead: '接收方没有运行',
+  dead: '它没有运行',
   tls: '两端未能建立 TLS 连接',
   dropped: '你丢弃了它',
 };
@@ -209,6 +209,7 @@ export function chineseFact(item: FeedItem): FactSentence {
     case 'healed':
       return { actor: '网络', text: '恢复：所有成员又能互相通信' };
     case 'message-lost':
+      if (fact.reason === 'dead') return { actor: fact.to, text: `没有收到来自 ${fact.from} 的${messageName(fact.kind)}：${LOST.dead}` };
       return { actor: '网络', text: `丢失了从 ${fact.from} 到 ${fact.to} 的${messageName(fact.kind)}：${LOST[fact.reason]}` };
     case 'command':
       return { actor: '你', text: fact.line };

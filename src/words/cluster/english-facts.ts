@@ -20,7 +20,7 @@ const entries = (count: number, index: number): string =>
 const LOST: Readonly<Record<FactOf<'message-lost'>['reason'], string>> = {
   cut: 'the link is cut',
   loss: 'the network dropped it',
-  dead: 'the receiver is not running',
+  dead: 'it is not running',
   tls: 'the two ends could not agree on TLS',
   dropped: 'you dropped it',
 };
@@ -219,6 +219,8 @@ export function englishFact(item: FeedItem): FactSentence {
     case 'healed':
       return { actor: 'the network', text: 'is whole again: everyone can reach everyone' };
     case 'message-lost':
+      // The network is whole: it is not the one that lost it.
+      if (fact.reason === 'dead') return { actor: fact.to, text: `missed ${messageName(fact.kind)} from ${fact.from}: ${LOST.dead}` };
       return { actor: 'the network', text: `lost ${messageName(fact.kind)} from ${fact.from} to ${fact.to}: ${LOST[fact.reason]}` };
     case 'command':
       return { actor: 'you', text: fact.line };
