@@ -82,7 +82,7 @@ const FACTS: { readonly [T in WhyFact['type']]: Extract<WhyFact, { readonly type
   'restart-helps': { type: 'restart-helps', member: a },
   'key-state': { type: 'key-state', key: 'k', value: 'v', revision: 3, version: 1, member: a },
   'lease-state': { type: 'lease-state', lease: '1a', member: a, ttlSeconds: 60, leftMicros: 1_000_000, keys: ['k'] },
-  'lease-gone': { type: 'lease-gone', lease: '1a' },
+  'lease-gone': { type: 'lease-gone', lease: '1a', member: 'etcd-1' },
 };
 
 const STATES = [

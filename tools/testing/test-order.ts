@@ -1,7 +1,7 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The tests that take minutes; beside them the others fill the second processor. */
-const LONG = /\/src\/(?:checker\/chaos\/|cli\/commands\.|cli\/defects\.|host\/past\/checkpoint-spacing\.)/;
+const LONG = /\/src\/(?:checker\/chaos\/|cli\/commands\.|cli\/defects\.|host\/past\/checkpoint-spacing\.|host\/why\/claims\.)/;
 
 /**
  * Begins the longest test files of each project first, so that none of them is left alone at the end. A project's files

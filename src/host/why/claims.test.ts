@@ -61,7 +61,6 @@ const SELDOM: ReadonlySet<string> = new Set<WhyFact['type']>([
   'endpoint-silent',
   'held-by-network',
   'inbox-full',
-  'lease-gone',
   'link-setting',
   'needs-snapshot',
   'never-committed',

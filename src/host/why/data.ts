@@ -59,7 +59,7 @@ export async function whyLease(q: Inquiry, lease: string): Promise<Answer> {
   if (slot === undefined) return { question, reasons: [], root: undefined };
   const answer = await q.run.ask(slot.actor, { type: 'leases' });
   const found = (answer as unknown as LeasesAnswer | undefined)?.leases.find(({ id }) => id.toString(16) === lease.replace(/^0+/, '')); // as above
-  if (found === undefined) return { question, reasons: [state(q, { type: 'lease-gone', lease })], root: undefined };
+  if (found === undefined) return { question, reasons: [state(q, { type: 'lease-gone', lease, member: slot.name })], root: undefined };
   const fact = {
     type: 'lease-state',
     lease,

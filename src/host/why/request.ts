@@ -59,7 +59,7 @@ async function requestReasons(
     case 'waiting':
       return { reasons: await stuckReasons(q, trace), root: opened.known };
     case 'streams':
-      return { reasons: [state(q, { type: 'streams' })], root: opened.known };
+      return { reasons: [state(q, { type: 'streams' }, opened.known)], root: opened.known };
     case 'closed': {
       const end = cancelled ?? ended?.known;
       return { reasons: cancelled === undefined ? [] : [about({ type: 'closed-by-client', client }, cancelled)], root: end };

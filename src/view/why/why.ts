@@ -238,7 +238,7 @@ export type WhyFact =
       readonly leftMicros: number | undefined;
       readonly keys: readonly string[];
     }
-  | { readonly type: 'lease-gone'; readonly lease: string };
+  | { readonly type: 'lease-gone'; readonly lease: string; readonly member: string };
 
 /** A reason with the event that it is about: choosing it goes there. */
 export interface WhyReason {

@@ -429,7 +429,7 @@ function reason(fact: WhyFact): WhySentence {
         text: `它的期限是 ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '，只有领导者在倒计时' : `，还剩 ${durationText(fact.leftMicros)}`}。${fact.keys.length === 0 ? '没有键使用它。' : `结束时会删除 ${chineseList(fact.keys)}。`}`,
       };
     case 'lease-gone':
-      return { text: '这个租约已不存在：已撤销，或已到期。' };
+      return { text: `${fact.member} 现在没有这个租约：它已撤销、已到期，或尚未创建。` };
   }
 }
 

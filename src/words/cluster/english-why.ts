@@ -468,7 +468,7 @@ function reason(fact: WhyFact): WhySentence {
         text: `It was granted for ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '; only the leader counts it down' : `, with ${durationText(fact.leftMicros)} left`}. ${fact.keys.length === 0 ? 'No keys are attached to it.' : `When it ends, ${englishList(fact.keys)} will be deleted.`}`,
       };
     case 'lease-gone':
-      return { text: 'This lease no longer exists: it was revoked, or it expired.' };
+      return { text: `${fact.member} has no such lease now: it was revoked, has expired, or is not granted yet.` };
   }
 }
 

@@ -94,6 +94,8 @@ async function storedIn(shown: ReadableRun, { name: member, actor, status }: Slo
     ...draw(random, log?.cells.slice(-1) ?? [], 1).map(({ index, term }): Selection => ({ type: 'entry', member, index, term })),
     ...draw(random, keys?.keys ?? [], 1).map(({ key }): Selection => ({ type: 'key', key: fromUtf8(key) })),
     ...draw(random, leases?.leases ?? [], 1).map(({ id }): Selection => ({ type: 'lease', id: id.toString(16) })),
+    // One that nobody granted.
+    ...(random.nextBelow(8) === 0 ? [{ type: 'lease', id: 'abc' } as const] : []),
     ...draw(random, watchers?.watchers ?? [], 1).map(({ client, call, watch }): Selection => ({
       type: 'watch',
       member,

@@ -61,7 +61,14 @@ export const REQUEST_CLAIMS: Claims<
     if (told?.event.type !== 'request-answered' || told.actor !== m.actor(member) || told.event.client !== m.actor(client)) return false;
     return m.witness.effectsOf(told.id).every(({ event, at }) => event.type !== 'call-delivered' || at >= m.at);
   },
-  streams: () => true,
+  streams: (_, m) => {
+    const { told } = m;
+    if (told?.event.type !== 'call-opened' || !/Watch|KeepAlive|Snapshot|Observe/.test(told.event.method)) return false;
+    const { call } = told.event;
+    return ![...m.trace('call-cancelled'), ...m.trace('call-ended')].some(
+      ({ actor, event, at }) => actor === told.actor && event.call === call && at < m.at,
+    );
+  },
   error: ({ text }, m) => {
     const event = m.told?.event;
     return (
@@ -86,7 +93,10 @@ export const REQUEST_CLAIMS: Claims<
     const found = answer?.leases.find(({ id }) => id.toString(16) === lease);
     return found !== undefined && sorted(found.keys.map((key) => fromUtf8(key))) === sorted(keys);
   },
-  'lease-gone': () => true,
+  'lease-gone': async ({ lease, member }, m) => {
+    const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesAnswer | undefined; // as above
+    return answer?.leases.every(({ id }) => id.toString(16) !== lease) === true;
+  },
 };
 
 export const NETWORK_CLAIMS: Claims<
