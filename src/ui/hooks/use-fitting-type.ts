@@ -10,7 +10,8 @@ export function useFittingType(text: string, smaller: string): RefObject<HTMLPar
   const ref = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => {
     const element = ref.current;
-    if (element === null) return undefined;
+    // Measuring makes the browser lay the page out, which its first picture need not wait for.
+    if (element === null || text === '') return undefined;
     let width = 0;
     const fit = (): void => {
       if (element.clientWidth === width) return;
