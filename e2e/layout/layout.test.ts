@@ -175,6 +175,16 @@ for (const [members, link] of Object.entries({ three: FEW, five: MANY })) {
   });
 }
 
+test('a room that asks why sees the answer in the place of the terminal', async ({ page, playground }) => {
+  await open(page, FEW);
+  await press(page, 'wt');
+  await expect(playground.terminal).toBeVisible();
+  await playground.member('etcd-2').locator('.disc').click({ button: 'right' });
+  await page.getByRole('menuitem', { name: /^Why/ }).first().click();
+  await expect(page.getByRole('heading', { name: /^Why .*etcd-2/ })).toBeInViewport();
+  await expect(playground.terminal).toBeHidden();
+});
+
 for (const [scenario, part] of Object.entries({ 'two-leaders': '.cut', 'log-truncated': '.log-card' })) {
   test(`a room sees every member of the scenario ${scenario} with its name, beside what is said of it`, async ({ page }) => {
     await page.goto(`./?lesson=${scenario}&beat=2`);

@@ -47,7 +47,11 @@ function createTools(env: Environment): Tools {
       send(env.conductor.execute(PAGE_TERMINAL, line));
     },
     prefer: (changed) => {
-      store.setState((state) => ({ preferences: { ...state.preferences, ...changed } }));
+      store.setState(({ mode, preferences: before }) => {
+        // A room sees one panel beside the stage: the one that was opened last, by whatever.
+        const replaces = mode === 'room' && (changed.rail === true || changed.terminal === true);
+        return { preferences: { ...before, ...(replaces ? { rail: false, terminal: false } : {}), ...changed } };
+      });
     },
   };
 }

@@ -1,4 +1,4 @@
-/** Which panels are open. On a narrow page and before a room one panel is open at a time beside the log. */
+/** Which panels are open. On a narrow page one panel is open at a time beside the log. */
 
 import type { Playground } from '#store/playground.ts';
 import type { PlaygroundState } from '#store/state.ts';
@@ -33,11 +33,10 @@ export function openPanel(playground: Playground, panel: Panel): void {
 
 function setPanel({ store, actions }: Playground, panel: Panel, opens: boolean): void {
   const narrow = window.matchMedia(NARROW).matches;
-  const closesOther = opens && (narrow || store.getState().mode === 'room');
   if (opens) requestAnimationFrame(() => bringIntoView(panel, narrow));
   if (panel === 'log') actions.reach('log');
   if (store.getState().lesson !== undefined) actions.setLessonPanel(panel, opens);
   else if (panel === 'log') actions.prefer({ log: opens });
-  else if (panel === 'details') actions.prefer({ rail: opens, ...(closesOther ? { terminal: false } : {}) });
-  else actions.prefer({ terminal: opens, ...(closesOther ? { rail: false } : {}) });
+  else if (panel === 'details') actions.prefer({ rail: opens, ...(narrow && opens ? { terminal: false } : {}) });
+  else actions.prefer({ terminal: opens, ...(narrow && opens ? { rail: false } : {}) });
 }
