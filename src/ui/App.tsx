@@ -125,7 +125,7 @@ function Side(): JSX.Element {
   );
 }
 
-function Request(): JSX.Element {
+function LazyRequestBar(): JSX.Element {
   return (
     <Suspense fallback={<div className="card request-bar" />}>
       <RequestBar />
@@ -135,7 +135,7 @@ function Request(): JSX.Element {
 
 /** The tape. Before a room and inside another page the request form takes its place, so that the ring keeps its own. */
 function Foot(): JSX.Element {
-  return useView((state) => state.preferences.request && state.mode !== 'page') ? <Request /> : <TapeCard />;
+  return useView((state) => state.preferences.request && state.mode !== 'page') ? <LazyRequestBar /> : <TapeCard />;
 }
 
 /** The log and the request form, below the stage. */
@@ -158,7 +158,7 @@ function Below(): JSX.Element | undefined {
       )}
       <div className="below">
         {log && <LogCard />}
-        {request && <Request />}
+        {request && <LazyRequestBar />}
       </div>
     </>
   );

@@ -5,7 +5,7 @@ export function CommandLine({ line }: { readonly line: string }): JSX.Element {
   return (
     <>
       {line.split(/(\s+)/).map((word, at) =>
-        /\S\W|\W\S/.test(word) && at % 2 === 0 ? (
+        /\S\W|\W\S/.test(word) ? (
           <span key={at} className="line-word">
             {word}
           </span>

@@ -46,6 +46,8 @@ const ACTIVITY_TYPE = 13;
 
 /** From a client's mark to its words beside it, px. */
 const BESIDE = 16;
+/** Half the height of its mark, px. */
+const MARK = 10;
 
 /**
  * Places at the edges of a narrow and low stage, one at least: first those with room for what a client does, then those
@@ -63,7 +65,8 @@ function edgePlaces(ring: RingLayout, shapes: readonly MemberShape[], clients: r
     );
   const nameWidth = characterOf(ring) * Math.max(CHARACTERS.least, ...clients.map(({ name }) => name.length));
   const roomy = all.filter((place) => isFree(clientBox(place)));
-  const tight = all.filter((place) => !roomy.includes(place) && isFree({ ...clientBox(place), right: place.x + BESIDE + nameWidth }));
+  const nameBox = (place: Point): Box => ({ ...clientBox(place), right: place.x + BESIDE + nameWidth, bottom: place.y + MARK });
+  const tight = all.filter((place) => !roomy.includes(place) && isFree(nameBox(place)));
   return roomy.length + tight.length === 0 ? all.slice(0, 1) : [...roomy, ...tight];
 }
 

@@ -26,9 +26,12 @@ export const CROWN = { half: 11, height: 16 } as const;
 
 const WIDE = /[\u2e80-\uffef]/u;
 
+/** A Latin character's width, of the size of its type. */
+const LETTER = { sans: 0.58, mono: 0.6 } as const;
+
 /** About how wide a text is at a size of type, px. */
-export function textWidth(text: string, size: number): number {
-  return [...text].reduce((sum, character) => sum + (WIDE.test(character) ? 1 : 0.58) * size, 0);
+export function textWidth(text: string, size: number, font: keyof typeof LETTER = 'sans'): number {
+  return [...text].reduce((sum, character) => sum + (WIDE.test(character) ? 1 : LETTER[font]) * size, 0);
 }
 
 /** A line of text whose baseline is `at`. */
@@ -38,13 +41,10 @@ export function textBox(at: LabelPlace, text: string, size: number): Box {
   return { left, top: at.y - 0.8 * size, right: left + width, bottom: at.y + 0.22 * size };
 }
 
-/** A character of monospaced type, of its size; one of Chinese takes the whole size. */
-const MONO = 0.6;
-
 /** A monospaced line at `at`, shortened where it would leave a stage of that width. */
 export function keptOnStage(text: string, at: LabelPlace, size: number, width: number): string {
   const room = (at.anchor === 'start' ? width - at.x : at.anchor === 'end' ? at.x : 2 * Math.min(at.x, width - at.x)) - 4;
-  const fits = (part: readonly string[]): boolean => part.reduce((sum, each) => sum + (WIDE.test(each) ? 1 : MONO) * size, 0) <= room;
+  const fits = (part: readonly string[]): boolean => textWidth(part.join(''), size, 'mono') <= room;
   const kept = [...text];
   if (fits(kept)) return text;
   while (kept.length > 0 && !fits([...kept, '…'])) kept.pop();
