@@ -1,6 +1,7 @@
 /** Where clients stand: in a column beside the ring, in a row below it, or where a low and narrow stage has room. */
 
 import type { ClientView, MemberView } from '#view/frame.ts';
+import { isVisitor } from '#words/visitor.ts';
 import { overlapsLabel } from '#viz/stage/member-label.ts';
 import { round, rounded, towards, type Point } from '#viz/point.ts';
 import { COMPACT_WIDTH, type RingLayout } from '#viz/stage/ring-layout.ts';
@@ -48,6 +49,8 @@ const ACTIVITY_TYPE = 13;
 const BESIDE = 16;
 /** Half the height of its mark, px. */
 const MARK = 10;
+/** From a client in a corner to one below it, px: enough for names. */
+const SECOND_ROW = 22;
 
 /**
  * Places at the edges of a narrow and low stage, one at least: first those with room for what a client does, then those
@@ -66,7 +69,8 @@ function edgePlaces(ring: RingLayout, shapes: readonly MemberShape[], clients: r
   const nameWidth = characterOf(ring) * Math.max(CHARACTERS.least, ...clients.map(({ name }) => name.length));
   const roomy = all.filter((place) => isFree(clientBox(place)));
   const nameBox = (place: Point): Box => ({ ...clientBox(place), right: place.x + BESIDE + nameWidth, bottom: place.y + MARK });
-  const tight = all.filter((place) => !roomy.includes(place) && isFree(nameBox(place)));
+  const second = [left, right].map((x) => ({ x, y: top + SECOND_ROW }));
+  const tight = [...all, ...second].filter((place) => !roomy.includes(place) && isFree(nameBox(place)));
   return roomy.length + tight.length === 0 ? all.slice(0, 1) : [...roomy, ...tight];
 }
 
@@ -123,11 +127,10 @@ function charactersOf(label: LabelPlace, ring: RingLayout, shapes: readonly Memb
   return characters < CHARACTERS.least ? 0 : characters;
 }
 
-/** As many as there is room for, in their order; those that do nothing give way first. */
+/** As many as there is room for, in their order; those that do nothing give way first, the visitor before others. */
 function shownClients(ring: RingLayout, clients: readonly ClientView[], places = CLIENTS_MAX): readonly ClientView[] {
-  const wanted = clients
-    .toSorted((a, b) => Number(a.activity === undefined) - Number(b.activity === undefined))
-    .slice(0, Math.min(places, CLIENTS_MAX));
+  const rank = ({ activity, name }: ClientView): number => (activity !== undefined ? 0 : isVisitor(name) ? 2 : 1);
+  const wanted = clients.toSorted((a, b) => rank(a) - rank(b)).slice(0, Math.min(places, CLIENTS_MAX));
   const widest = ROW.mark + characterOf(ring) * Math.max(0, ...wanted.map(({ name }) => name.length));
   const shown = ring.compact ? wanted.slice(0, Math.max(ROW_MIN, Math.floor(ring.width / widest))) : wanted;
   return clients.filter((client) => shown.includes(client));

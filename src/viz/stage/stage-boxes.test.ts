@@ -162,20 +162,16 @@ it('beside a lesson a room finds the name of each member below it, and not insid
   for (const { label, place } of members.slice(1)) expect([label.x, label.y > place.y]).toEqual([place.x, true]);
 });
 
-it('clients are drawn with what they do where there is room, and an idle one gives way where there is none', () => {
+it('clients are drawn with what they do where there is room, and the idle visitor gives way where there is none', () => {
   for (const [width, height] of [
     [1392, 620],
     [358, 458],
   ] as const)
     expect(sceneOf(3, width, height).clients.map(({ characters }) => characters >= 4)).toEqual([true, true]);
-  const clients = ['idle', 'busy'].map((name) => ({
-    name,
-    frozen: false,
-    activity: name === 'busy' ? 'put a b' : undefined,
-    endpoint: undefined,
-  }));
-  const low = stageScene({ members: sampleMembers(5), clients, links: [], partition: [] }, 298, 190, { bare: true });
-  expect(low.clients.map(({ client }) => client.name)).toEqual(['busy']);
+  // A lesson on a phone speaks of its own clients.
+  const clients = ['you', 'quick', 'certain'].map((name) => ({ name, frozen: false, activity: undefined, endpoint: undefined }));
+  const low = stageScene({ members: sampleMembers(5), clients, links: [], partition: [] }, 368, 190, { bare: true });
+  expect(low.clients.map(({ client }) => client.name)).toEqual(['quick', 'certain']);
 });
 
 it('the faults of a member end before the edge of the stage', () => {
