@@ -1,0 +1,34 @@
+import type { TestUserConfig } from 'vitest/config';
+import { LongestFirst } from './test-order.ts';
+
+const TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx', 'tools/**/*.test.ts'];
+/** Tests that talk to real programs over real sockets, in wall-clock time. */
+const SOCKET_TESTS = ['src/server/**/*.test.ts', 'src/cli/{playground,differential}/*.test.ts', 'src/cli/conformance/**/ports*.test.ts'];
+const LOADER = new URL('unit-loader.mjs', import.meta.url).href;
+
+/**
+ * Node loads the source and Vitest loads only the tests. Vitest turns every use of an import into a getter call, which
+ * makes the engine 20% slower.
+ */
+const PROJECT_DEFAULTS = {
+  // Compilation takes a sixth of the time, so inline less and never compile twice.
+  execArgv: ['--import', LOADER, '--max-inlined-bytecode-size-cumulative=150', '--no-flush-bytecode'],
+  server: { deps: { external: [/\/src\/.*(?<!\.test)\.ts$/] } },
+  // Engine modules are stateless, and reloading them would take longer than most test files do.
+  isolate: false,
+};
+
+/** The tests that run in Node. Browser tests are in `e2e` and run under Playwright. */
+export const unitTestConfig: TestUserConfig = {
+  environment: 'node',
+  setupFiles: ['tools/testing/property-seed.ts'],
+  maxWorkers: '100%',
+  sequence: { sequencer: LongestFirst },
+  projects: [
+    { extends: true, test: { name: 'unit', include: TESTS, exclude: SOCKET_TESTS, ...PROJECT_DEFAULTS } },
+    { extends: true, test: { name: 'sockets', include: SOCKET_TESTS, ...PROJECT_DEFAULTS } },
+  ],
+  // These limits only catch hangs, even on a heavily loaded machine. No test measures its own time.
+  testTimeout: 600_000,
+  hookTimeout: 600_000,
+};
