@@ -1,32 +1,44 @@
 /**
- * Holds the conformance runner against the written list of failures: `tools/known-failures.txt` names each case that is
- * argued out of scope, with its reason, and nothing else may fail; a case of the list that passes must leave it.
+ * Replays the recordings of real etcd and compares the failures with `tools/known-failures.txt`. Every listed case must
+ * fail, and every other case must pass. The scripts of etcd-io/raft are third-party data, and are skipped when absent.
  *
- * The data is recorded from real etcd and lies beside the project where it is built, not in it. Without it there is
- * nothing to check here, and the project's own tests stand alone.
- *
- * `npm run conformance-list -- --update` writes the list anew: reasons that stand there stay, a new case gets the
- * runner's own first line about it. Read what it wrote before you commit it.
+ * `npm run conformance-list -- --update` rewrites the list. It keeps existing reasons and gives each new case the first
+ * line of the runner's report, so review the result before you commit it.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ROOT } from './setup.mjs';
 
-const DATA = join(ROOT, '..', 'shared', 'conformance');
+/** Relative to the root, so that spaces or version numbers in the checkout's path cannot confuse the runner. */
+const DATA = join('testdata', 'etcd');
 const BUNDLE = join(ROOT, 'node_modules', '.cache', 'conformance');
 const LIST = join(ROOT, 'tools', 'known-failures.txt');
 /** Compiling is much of the time of a process that lives for seconds. */
 const LESS_INLINING = '--max-inlined-bytecode-size-cumulative=150';
 
-/** Each suite by its name in the list: the runner's kind of data, and the folder that holds it. */
+/** Each suite has a name in the list, a runner and a folder. Only a suite with a `skipReason` may be absent. */
 const SUITES = [
-  { name: 'raft', kind: 'raft', path: join(DATA, 'raft') },
-  { name: 'etcd', kind: 'etcd', path: join(DATA, 'etcd', 'transcripts') },
-  { name: 'gateway', kind: 'gateway', path: join(DATA, 'etcd', 'random') },
-  { name: 'etcd-3.5', kind: 'etcd', path: join(DATA, 'etcd', '3.5.16', 'transcripts') },
-  { name: 'gateway-3.5', kind: 'gateway', path: join(DATA, 'etcd', '3.5.16', 'random') },
+  {
+    name: 'raft',
+    kind: 'raft',
+    path: join('..', 'shared', 'conformance', 'raft'),
+    skipReason: 'the third-party scripts of etcd-io/raft are not in ../shared/conformance/raft',
+  },
+  { name: 'etcd', kind: 'etcd', path: join(DATA, 'transcripts') },
+  { name: 'gateway', kind: 'gateway', path: join(DATA, 'random') },
+  { name: 'etcd-3.5', kind: 'etcd', path: join(DATA, '3.5.16', 'transcripts') },
+  { name: 'gateway-3.5', kind: 'gateway', path: join(DATA, '3.5.16', 'random') },
+  { name: 'etcd-3.6', kind: 'etcd', path: join(DATA, '3.6.14', 'transcripts') },
+  { name: 'gateway-3.6', kind: 'gateway', path: join(DATA, '3.6.14', 'random') },
 ];
+
+/** Returns whether a suite's folder contains at least one case. */
+function hasCases({ kind, path }) {
+  const folder = join(ROOT, path);
+  const ending = kind === 'gateway' ? '.jsonl' : '.txt';
+  return existsSync(folder) && readdirSync(folder, { recursive: true, encoding: 'utf8' }).some((name) => name.endsWith(ending));
+}
 
 /** The list, case to reason: `SUITE FILE  reason` a line; `#` begins a comment. */
 function knownFailures() {
@@ -77,9 +89,14 @@ execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', BUNDLE, 'co
 const known = knownFailures();
 const failing = new Map();
 let problems = 0;
-const recorded = SUITES.filter(({ path }) => existsSync(path));
+const recorded = SUITES.filter(hasCases);
 for (const suite of SUITES.filter((each) => !recorded.includes(each))) {
-  console.log(`${suite.name}: no recorded data here; nothing to check`);
+  if (suite.skipReason !== undefined && !existsSync(join(ROOT, suite.path))) {
+    console.log(`skipped: ${suite.skipReason}`);
+  } else {
+    problems += 1;
+    console.error(`${suite.name}: found no cases in ${suite.path}`);
+  }
   for (const [name, reason] of known) if (name.startsWith(`${suite.name} `)) failing.set(name, reason);
 }
 for (const kind of new Set(recorded.map((suite) => suite.kind))) {

@@ -5,8 +5,13 @@ import { fromUtf8 } from '#kernel/bytes.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
+import { nonEmpty } from '#kernel/testing/non-empty.ts';
 
 const FOLDER = new URL('./scenarios/', import.meta.url);
+const FILES = nonEmpty(
+  readdirSync(FOLDER).filter((file) => file.endsWith('.play')),
+  'scenarios',
+);
 
 function play(text: string) {
   let printed = '';
@@ -23,7 +28,7 @@ function play(text: string) {
 }
 
 describe('the scenarios of this project', () => {
-  it.each(readdirSync(FOLDER).filter((file) => file.endsWith('.play')))('%s', (file) => {
+  it.each(FILES)('%s', (file) => {
     const text = readFileSync(new URL(file, FOLDER), 'utf8');
     const once = play(text);
     expect(once.failure).toBeUndefined();

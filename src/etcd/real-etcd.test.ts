@@ -1,6 +1,6 @@
-/** Random requests as real etcd 3.4.23 answered them, where the recordings lie beside the project. */
+/** Random requests as real etcd 3.4.23 answered them (`testdata/etcd/random`). */
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { errorFromStatus, httpStatus } from '#api/errors.ts';
@@ -8,9 +8,13 @@ import { messageFromJson } from '#api/json/decode.ts';
 import { messageToJson } from '#api/json/encode.ts';
 import { errorBody, gatewayMethod } from '#api/json/gateway.ts';
 import { MS, TestCluster } from '#etcd/testing/cluster.ts';
+import { nonEmpty } from '#kernel/testing/non-empty.ts';
 
-const FOLDER = resolve(import.meta.dirname, '../../../shared/conformance/etcd/random');
-const FILES = existsSync(FOLDER) ? readdirSync(FOLDER).filter((name) => name.endsWith('.jsonl')) : [];
+const FOLDER = resolve(import.meta.dirname, '../../testdata/etcd/random');
+const FILES = nonEmpty(
+  readdirSync(FOLDER).filter((name) => name.endsWith('.jsonl')),
+  'recorded requests',
+);
 
 interface Recorded {
   readonly path: string;

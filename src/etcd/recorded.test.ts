@@ -1,8 +1,9 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { concatBytes, fromUtf8 } from '#kernel/bytes.ts';
 import { NO_EVENT } from '#kernel/brand.ts';
 import { MS, TestCluster } from '#etcd/testing/cluster.ts';
+import { nonEmpty } from '#kernel/testing/non-empty.ts';
 
 const FOLDER = new URL('./recorded/', import.meta.url);
 /** Methods other than the gateway's POST are written out, with the whole path. */
@@ -32,14 +33,14 @@ function play(c: TestCluster, request: string, tokens: Map<string, string>): str
   return `${record.head?.status} ${shown.replace(/\n+$/, '')}`;
 }
 
-describe.skipIf(!existsSync(FOLDER))('one member alone answers as 3.4.23 was recorded', () => {
-  it.each(readdirSync(FOLDER))('%s', (file) => {
+describe('one member alone answers as 3.4.23 was recorded', () => {
+  it.each(nonEmpty(readdirSync(FOLDER), 'recordings'))('%s', (file) => {
     const c = new TestCluster({ nodes: 1, config: { profile: '3.4.23' } }).boot();
     const tokens = new Map<string, string>();
     const exchanges = readFileSync(new URL(file, FOLDER), 'utf8')
       .split(/\n(?=[A-Za-z@=])/)
       .filter((text) => text.trim() !== '' && !text.startsWith('#'));
-    for (const exchange of exchanges) {
+    for (const exchange of nonEmpty(exchanges, `requests in ${file}`)) {
       const [request = '', ...answer] = exchange.replace(/\n+$/, '').split(' => ');
       expect(`${request} => ${play(c, request, tokens)}`).toBe(`${request} => ${answer.join(' => ')}`);
     }

@@ -7,6 +7,8 @@ import { judgeHistory } from '#history/judge.ts';
 import { operationText } from '#history/operation-text.ts';
 import { shownHistory } from '#history/shown-history.ts';
 import { typedValue } from '#history/value.ts';
+import { nonEmpty } from '#kernel/testing/non-empty.ts';
+import { skipIfMissing } from '#kernel/testing/skip.ts';
 
 /** What is wrong with it, the smallest part that no order explains, or the verdict. */
 function judge(text: string): string | readonly string[] {
@@ -177,16 +179,22 @@ describe('a history in the notation of Jepsen', () => {
   });
 });
 
-/** Recorded by others, with known verdicts; they lie beside the project where it is built, not in it. */
-const RECORDED = new URL('../../../shared/histories/', import.meta.url);
-const verdicts = existsSync(RECORDED) ? readFileSync(new URL('verdicts.tsv', RECORDED), 'utf8').trim().split('\n') : [];
+describe('recorded histories', () => {
+  // Third-party histories with known verdicts. They are optional, and not part of the repository.
+  const folder = new URL('../../../shared/histories/', import.meta.url);
+  const read = (file: string): string => readFileSync(new URL(file, folder), 'utf8');
 
-describe.skipIf(verdicts.length === 0)('recorded histories', () => {
-  it.each(verdicts.map((row) => row.split('\t')))('%s as a %s: %s', (file, model, verdict) => {
-    const text = readFileSync(new URL(file, RECORDED), 'utf8');
-    const judged = judgeHistory(text, { model: MODELS.find((name) => name === model) ?? 'register' });
-    if (judged.type === 'error') throw new Error(`line ${judged.line}: ${judged.message}`);
-    expect(judged.verdict.type).toBe(verdict === 'not' ? 'not linearizable' : verdict);
+  it('get their known verdicts', (context) => {
+    skipIfMissing(context, {
+      isMissing: !existsSync(folder),
+      skipReason: 'the third-party client histories are not in ../shared/histories',
+    });
+    for (const row of nonEmpty(read('verdicts.tsv').match(/[^\r\n]+/g) ?? [], 'rows in verdicts.tsv')) {
+      const [file = '', model, verdict] = row.split('\t');
+      const judged = judgeHistory(read(file), { model: MODELS.find((name) => name === model) ?? 'register' });
+      if (judged.type === 'error') throw new Error(`${file}:${judged.line}: ${judged.message}`);
+      expect.soft(judged.verdict.type, `${file} as a ${model}`).toBe(verdict === 'not' ? 'not linearizable' : verdict);
+    }
   });
 });
 

@@ -11,11 +11,12 @@ import { isQuiz } from '#lesson/lesson.ts';
 import { readLesson } from '#lesson/read-lesson.ts';
 import { isOfCourse } from '#view/lesson.ts';
 import { SCENARIO_IDS } from '#view/scenario.ts';
+import { nonEmpty } from '#kernel/testing/non-empty.ts';
 
 const FOLDER = new URL('./lessons/', import.meta.url);
 const SCENARIOS = new URL('./scenarios/', import.meta.url);
 
-const FILES = readdirSync(FOLDER);
+const FILES = nonEmpty(readdirSync(FOLDER), 'lessons');
 
 describe('the lessons of the course', () => {
   it.each([...FILES, ...SCENARIO_IDS.map((id) => `${id}.play`)])('%s', (file) => {

@@ -1,11 +1,10 @@
 /**
- * Random requests answered by etcd 3.4.23 (`../shared/conformance/etcd/random`), played against the engine alone:
+ * Random requests answered by etcd 3.4.23 (`testdata/etcd/random`), played against the engine alone:
  * successful ones only, the branch of a transaction taken from its recorded answer. Every key, count and revision must
- * be the recorded one, and at the end the hash of the whole backend. The recordings do not come with the project;
- * without them, the one request sequence written out below stands for them.
+ * be the recorded one, and at the end the hash of the whole backend.
  */
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { EMPTY_BYTES, utf8, type Bytes } from '#kernel/bytes.ts';
 import { leaseId } from '#kernel/brand.ts';
@@ -16,8 +15,9 @@ import type { RangeRequest } from '#mvcc/range.ts';
 import type { KeyValue } from '#mvcc/keys/record.ts';
 import { MvccStore } from '#mvcc/store.ts';
 import type { WriteTxn } from '#mvcc/write-txn.ts';
+import { nonEmpty } from '#kernel/testing/non-empty.ts';
 
-const FOLDER = new URL('../../../shared/conformance/etcd/random/', import.meta.url);
+const FOLDER = new URL('../../testdata/etcd/random/', import.meta.url);
 
 type Int = number | string;
 
@@ -217,9 +217,13 @@ class Replay {
   }
 }
 
-const files = existsSync(FOLDER) ? readdirSync(FOLDER).filter((f) => f.endsWith('.jsonl')) : [];
+const files = nonEmpty(
+  readdirSync(FOLDER).filter((f) => f.endsWith('.jsonl')),
+  'recorded requests',
+);
 for (const file of files) {
   test(`recorded requests ${file}`, () => {
+    expect.hasAssertions();
     const replay = new Replay();
     for (const line of readFileSync(new URL(file, FOLDER), 'utf8').split('\n')) {
       if (line === '') continue;

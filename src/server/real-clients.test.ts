@@ -14,12 +14,16 @@ import { EMPTY_BYTES, fromUtf8, utf8 } from '#kernel/bytes.ts';
 import { ETCDCTL_RELEASES } from '#server/testing/etcd-releases.ts';
 import { GrpcClient } from '#server/testing/grpc-client.ts';
 import { testCluster } from '#server/testing/test-cluster.ts';
+import { skipIfMissing, type Prerequisite } from '#kernel/testing/skip.ts';
 
 const WRITES = 30;
 const LOSE_LEADER = `play until 'key "cue" = "now"' --within 1h\nplay kill leader\nplay until leader\nplay restart all\nplay run 1h`;
 const PYTHON = '/usr/bin/python3'; // that of Debian's packages
 
-const works = (command: string, ...args: readonly string[]): boolean => spawnSync(command, args).status === 0;
+const pythonPackage = (name: string, module: string): Prerequisite => ({
+  isMissing: spawnSync(PYTHON, ['-c', `import ${module}`]).status !== 0,
+  skipReason: `the Python client ${name} is not installed`,
+});
 const keys = Array.from({ length: WRITES }, (_, i) => `w${i}`);
 
 /** Writes all keys one after the other, and tells which were acknowledged. */
@@ -131,12 +135,13 @@ async function readV2Keys(endpoint: string): Promise<readonly string[]> {
 }
 
 // Its requests name the whole address as their host.
-for (const { title, program, isMissing } of ETCDCTL_RELEASES)
-  it.skipIf(isMissing).concurrent(`${title} finds all members by what one says of them`, async () => {
+for (const release of ETCDCTL_RELEASES)
+  it.concurrent(`${release.title} finds all members by what one says of them`, async (context) => {
+    skipIfMissing(context, release);
     const cluster = await testCluster();
     const env = { ...process.env, ETCDCTL_API: '3' };
     const { stdout } = await promisify(execFile)(
-      program,
+      release.program,
       [`--endpoints=${cluster.endpoints[0] ?? ''}`, 'endpoint', 'status', '--cluster'],
       { env },
     );
@@ -151,11 +156,17 @@ for (const { title, program, isMissing } of ETCDCTL_RELEASES)
 // They mostly wait for elections and timeouts, so they run side by side.
 describe.concurrent('no acknowledged write is lost with the leader', () => {
   it('to etcd3 of npm', () => play(etcd3, readKeys));
-  for (const { title, program, isMissing } of ETCDCTL_RELEASES) it.skipIf(isMissing)(`to ${title}`, () => play(etcdctl(program), readKeys));
-  it.runIf(works(PYTHON, '-c', 'import etcd3gw'))('to etcd3gw of Python (skipped where it is not installed)', () =>
-    play(python(GATEWAY), readKeys),
-  );
-  it.runIf(works(PYTHON, '-c', 'import etcd'))('to python-etcd, which speaks v2 (skipped where it is not installed)', () =>
-    play(python(V2), readV2Keys),
-  );
+  for (const release of ETCDCTL_RELEASES)
+    it(`to ${release.title}`, async (context) => {
+      skipIfMissing(context, release);
+      await play(etcdctl(release.program), readKeys);
+    });
+  it('to etcd3gw of Python', async (context) => {
+    skipIfMissing(context, pythonPackage('etcd3gw', 'etcd3gw'));
+    await play(python(GATEWAY), readKeys);
+  });
+  it('to python-etcd, which speaks v2', async (context) => {
+    skipIfMissing(context, pythonPackage('python-etcd', 'etcd'));
+    await play(python(V2), readV2Keys);
+  });
 });

@@ -7,7 +7,7 @@ import { parseScenarioLine } from '#ctl/scenario-line.ts';
 
 const ROOT = new URL('../../', import.meta.url);
 const PAGES = readdirSync(new URL('docs', ROOT)).filter((name) => name.endsWith('.md'));
-const DOCUMENTS = ['README.md', ...PAGES.map((name) => `docs/${name}`)];
+const DOCUMENTS = ['README.md', 'testdata/README.md', ...PAGES.map((name) => `docs/${name}`)];
 const read = (path: string): string => readFileSync(new URL(path, ROOT), 'utf8');
 const all = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map((match) => match[1] ?? '');
 
@@ -18,7 +18,7 @@ describe.each(DOCUMENTS)('%s', (document) => {
   const text = read(document);
 
   it('names only paths that exist', () => {
-    const paths = all(text, /`((?:src|tools|e2e|docs|public)\/[^`\s]*?)\/?`/g).map((path) => new URL(path, ROOT));
+    const paths = all(text, /`((?:src|tools|e2e|docs|public|testdata)\/[^`\s]*?)\/?`/g).map((path) => new URL(path, ROOT));
     const links = all(text, /\]\(((?!https?:)[^)#]+)\)/g).map((path) => new URL(path, new URL(document, ROOT)));
     expect([...paths, ...links].filter((path) => !existsSync(path)).map(String)).toEqual([]);
   });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 
 import { explain } from '#cli/incident/explain.ts';
 import { playableScenario, playedFailure } from '#cli/incident/scenario.ts';
-import { hasRecordings, plainLogs, recordings } from '#cli/incident/recorded.ts';
+import { plainLogs, recordings } from '#cli/incident/recorded.ts';
 import { tellAll } from '#incident/testing/tell-all.ts';
 import { utf8 } from '#kernel/bytes.ts';
 import { chineseIncident } from '#words/learning/chinese-incident.ts';
@@ -45,7 +45,7 @@ describe('an incident', () => {
   });
 });
 
-describe.skipIf(!hasRecordings)('a recorded incident (skipped without ../shared)', () => {
+describe('a recorded incident', () => {
   it.each(recordings.map((recording) => [recording.name, recording] as const))(
     'comes to the same leaders in the simulated cluster: %s',
     (_name, recording) => {

@@ -8,9 +8,10 @@ import { eventLine } from '#incident/event-line.ts';
 import type { Incident } from '#incident/incident.ts';
 import type { GivenLog } from '#incident/log/read-logs.ts';
 import { FORMS } from '#cli/incident/forms.ts';
-import { hasRecordings, pastedLog, plainLogs, recordings, type Recording } from '#cli/incident/recorded.ts';
+import { pastedLog, plainLogs, recordings, type Recording } from '#cli/incident/recorded.ts';
 import { tellAll } from '#incident/testing/tell-all.ts';
 import { utf8 } from '#kernel/bytes.ts';
+import { nonEmpty } from '#kernel/testing/non-empty.ts';
 
 const told = new Map<Recording, Incident>();
 
@@ -86,7 +87,12 @@ const CHANGED: readonly (readonly [string, (recording: Recording) => readonly Gi
   ['with half a line at either end', (recording) => each(recording, (text) => text.slice(60) + text.slice(0, 60))],
 ];
 
-describe.skipIf(!hasRecordings)('the logs of a real incident (skipped without ../shared)', () => {
+const JSON_RECORDINGS = nonEmpty(
+  recordings.filter(({ logs }) => logs.every(({ text }) => text.startsWith('{'))),
+  'incidents with JSON logs',
+);
+
+describe('the logs of a real incident', () => {
   it.each(recordings.map((recording) => [recording.name, recording] as const))('tell what was done: %s', (_name, recording) => {
     const incident = toldPlainly(recording);
     expect(leadersOf(incident)).toEqual(
@@ -130,7 +136,7 @@ describe.skipIf(!hasRecordings)('the logs of a real incident (skipped without ..
   });
 
   it('tell the same in one file by time, where lines have a time', () => {
-    for (const recording of recordings.filter(({ logs }) => logs.every(({ text }) => text.startsWith('{')))) {
+    for (const recording of JSON_RECORDINGS) {
       const mixed = tellAll([{ name: 'all.log', bytes: utf8(byTime(recording)) }]);
       const plain = toldPlainly(recording);
       expect(leadersOf(mixed), recording.name).toEqual(leadersOf(plain));
@@ -139,6 +145,7 @@ describe.skipIf(!hasRecordings)('the logs of a real incident (skipped without ..
   });
 
   it('name the leader of before where the beginning is missing', () => {
+    expect.hasAssertions();
     for (const recording of recordings.filter(({ events }) => events.filter(({ what }) => what === 'leader').length > 1)) {
       const second = recording.events.filter(({ what }) => what === 'leader')[1];
       const from = Date.parse(second?.t ?? '') - 1500;
@@ -157,7 +164,7 @@ describe.skipIf(!hasRecordings)('the logs of a real incident (skipped without ..
   });
 
   it('are put right where a clock was wrong', () => {
-    for (const recording of recordings.filter(({ logs }) => logs.every(({ text }) => text.startsWith('{')))) {
+    for (const recording of JSON_RECORDINGS) {
       const wrong = recording.logs[1]?.member;
       const shifted = each(recording, (text, member) =>
         member !== wrong

@@ -1,16 +1,12 @@
-/**
- * Incidents recorded on real clusters, which lie beside the project where it is worked on, with what was done to them.
- */
+/** Loads the incidents in `testdata/real-logs`: the logs of real clusters, and the faults that were injected. */
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 
 import type { GivenLog } from '#incident/log/read-logs.ts';
 import { utf8 } from '#kernel/bytes.ts';
+import { nonEmpty } from '#kernel/testing/non-empty.ts';
 
-const FOLDER = new URL('../../../../shared/real-logs/', import.meta.url);
-
-/** Without them the tests that need them are skipped: they are no part of the project. */
-export const hasRecordings = existsSync(FOLDER);
+const FOLDER = new URL('../../../testdata/real-logs/', import.meta.url);
 
 export interface TrueEvent {
   readonly t: string;
@@ -33,17 +29,19 @@ function readRecording(name: string): Recording {
   const folder = new URL(`${name}/`, FOLDER);
   // As the recorder writes it.
   const truth = JSON.parse(readFileSync(new URL('truth.json', folder), 'utf8')) as Pick<Recording, 'version' | 'members' | 'events'>;
-  const files = readdirSync(folder).filter((file) => file.endsWith('.log'));
+  const files = nonEmpty(
+    readdirSync(folder).filter((file) => file.endsWith('.log')),
+    `logs of ${name}`,
+  );
   const logs = files.map((file) => ({ member: file.slice(0, -'.log'.length), text: readFileSync(new URL(file, folder), 'utf8') }));
   return { name, version: truth.version, members: truth.members, events: truth.events, logs };
 }
 
 /** One folder for each incident; that of pasted forms has one incident many times. */
-export const recordings: readonly Recording[] = hasRecordings
-  ? readdirSync(FOLDER)
-      .filter((name) => /^\d\d-/.test(name) && !name.includes('pasted') && existsSync(new URL(`${name}/truth.json`, FOLDER)))
-      .map(readRecording)
-  : [];
+export const recordings: readonly Recording[] = nonEmpty(
+  readdirSync(FOLDER).filter((name) => /^\d\d-/.test(name) && !name.includes('pasted')),
+  'recorded incidents',
+).map(readRecording);
 
 export const plainLogs = ({ logs }: Pick<Recording, 'logs'>): readonly GivenLog[] =>
   logs.map(({ member, text }) => ({ name: `${member}.log`, bytes: utf8(text) }));

@@ -12,6 +12,7 @@ import { playableScenario } from '#cli/incident/scenario.ts';
 import { partBegins, partOf, playedPart } from '#incident/parts.ts';
 import { tellAll } from '#incident/testing/tell-all.ts';
 import { englishIncident } from '#words/learning/english-incident.ts';
+import { nonEmpty } from '#kernel/testing/non-empty.ts';
 
 const FOLDER = new URL('./testdata/', import.meta.url);
 
@@ -23,7 +24,7 @@ const textOf = ({ what, member, term }: Omit<TrueEvent, 't'>): string =>
 /** A follower that was frozen, of which no log has a line. */
 const UNSEEN: Readonly<Record<string, readonly string[]>> = { 'majority-lost': ['freeze etcd-1', 'thaw etcd-1'] };
 
-describe.each(readdirSync(FOLDER).map(read))('the logs of $name', (recording) => {
+describe.each(nonEmpty(readdirSync(FOLDER), 'recordings').map(read))('the logs of $name', (recording) => {
   const incident = tellAll(plainLogs(recording));
   const done = recording.events.map(textOf).filter((text) => UNSEEN[recording.name]?.includes(text) !== true);
 
@@ -44,6 +45,7 @@ describe.each(readdirSync(FOLDER).map(read))('the logs of $name', (recording) =>
 });
 
 it('the log of one member suggests no cut where a leader handed over', () => {
+  expect.hasAssertions();
   for (const log of plainLogs(read('rolling-restart.json.gz')))
     expect(
       tellAll([log]).events.filter(({ what, member }) => what === 'cut' && /^etcd-[123]$/.test(member)),

@@ -1,14 +1,15 @@
 import { readFileSync, rmSync } from 'node:fs';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { readArguments } from '#server/arguments.ts';
 import { readData } from '#real/read-data.ts';
 import type { RealClusterReader } from '#real/real-cluster.ts';
 import { runLine } from '#real/run-line.ts';
 import { readerFrom } from '#server/attach/gateway.ts';
-import { hasOpenssl, makeCertificates } from '#server/testing/certificates.ts';
+import { makeCertificates, OPENSSL } from '#server/testing/certificates.ts';
 import { ETCD_RELEASES } from '#server/testing/etcd-releases.ts';
 import { startEtcd } from '#server/testing/real-etcd.ts';
+import { skipIfMissing } from '#kernel/testing/skip.ts';
 
 const ALL = Uint8Array.of(0);
 const ends: (() => unknown)[] = [];
@@ -41,10 +42,12 @@ describe('the command line', () => {
   });
 });
 
-for (const { title, program, isMissing } of ETCD_RELEASES)
-  describe.skipIf(isMissing)(`a cluster with users: ${title}`, () => {
+for (const release of ETCD_RELEASES)
+  describe(`a cluster with users: ${release.title}`, () => {
+    beforeEach((context) => skipIfMissing(context, release));
+
     it('is read by who signs in, also when they came later', async () => {
-      const etcd = await startEtcd(1, [], program);
+      const etcd = await startEtcd(1, [], release.program);
       ends.push(etcd.stop);
       const reader = readerFrom(etcd.endpoints, {}, { name: 'root', password: 'p' });
       const member = await leader(reader);
@@ -68,15 +71,17 @@ for (const { title, program, isMissing } of ETCD_RELEASES)
     });
   });
 
-for (const { title, program, isMissing } of ETCD_RELEASES)
-  describe.skipIf(isMissing || !hasOpenssl)(`a cluster with TLS (needs openssl): ${title}`, () => {
+for (const release of ETCD_RELEASES)
+  describe(`a cluster with TLS: ${release.title}`, () => {
+    beforeEach((context) => skipIfMissing(context, release, OPENSSL));
+
     it('is read with its authority and a certificate, and says what is missing', async () => {
       const { folder, ...files } = makeCertificates();
       ends.push(() => rmSync(folder, { recursive: true }));
       const etcd = await startEtcd(
         1,
         [`--cert-file=${files.cert}`, `--key-file=${files.key}`, '--client-cert-auth', `--trusted-ca-file=${files.ca}`],
-        program,
+        release.program,
       );
       ends.push(etcd.stop);
       const [ca, cert, key] = [files.ca, files.cert, files.key].map((file) => readFileSync(file));

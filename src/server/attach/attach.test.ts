@@ -1,6 +1,6 @@
 import { createServer as createPlain, type RequestListener } from 'node:http';
 import { createServer, type AddressInfo } from 'node:net';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { fromUtf8, utf8 } from '#kernel/bytes.ts';
 import { ATTACH_PATH, ATTACHED_PATH, readWithBytes, textWithBytes, type AttachAnswer, type RealCluster } from '#view/attached.ts';
@@ -12,6 +12,7 @@ import type { RealClusterReader } from '#real/real-cluster.ts';
 import { readerFrom } from '#server/attach/gateway.ts';
 import { ETCD_RELEASES } from '#server/testing/etcd-releases.ts';
 import { startEtcd } from '#server/testing/real-etcd.ts';
+import { skipIfMissing } from '#kernel/testing/skip.ts';
 
 const ALL = Uint8Array.of(0);
 const NO_END = new Uint8Array(0);
@@ -150,10 +151,12 @@ describe('the page of a real cluster', () => {
   });
 });
 
-for (const { title, program, isMissing } of ETCD_RELEASES)
-  describe.skipIf(isMissing)(`a real cluster: ${title}`, () => {
+for (const release of ETCD_RELEASES)
+  describe(`a real cluster: ${release.title}`, () => {
+    beforeEach((context) => skipIfMissing(context, release));
+
     it('tells of its members, and who does not answer; looking changes nothing', async () => {
-      const etcd = await startEtcd(3, [], program);
+      const etcd = await startEtcd(3, [], release.program);
       ends.push(etcd.stop);
       const [one = '', two = '', three = ''] = etcd.endpoints;
       const reader = readerFrom([one, two]);
@@ -183,7 +186,7 @@ for (const { title, program, isMissing } of ETCD_RELEASES)
     });
 
     it('gives its keys, and the versions of one', async () => {
-      const etcd = await startEtcd(1, [], program);
+      const etcd = await startEtcd(1, [], release.program);
       ends.push(etcd.stop);
       const [url = ''] = etcd.endpoints;
       const reader = readerFrom([url]);
@@ -240,7 +243,7 @@ for (const { title, program, isMissing } of ETCD_RELEASES)
     });
 
     it('tells of a learner, and of an alarm', async () => {
-      const etcd = await startEtcd(1, ['--quota-backend-bytes=100000'], program);
+      const etcd = await startEtcd(1, ['--quota-backend-bytes=100000'], release.program);
       ends.push(etcd.stop);
       const [url = ''] = etcd.endpoints;
       const reader = readerFrom([url]);

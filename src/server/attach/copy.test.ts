@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { utf8, type Bytes } from '#kernel/bytes.ts';
 import { copyKeys } from '#real/copy.ts';
@@ -7,16 +7,19 @@ import { ETCD_RELEASES } from '#server/testing/etcd-releases.ts';
 import { startEtcd } from '#server/testing/real-etcd.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
+import { skipIfMissing } from '#kernel/testing/skip.ts';
 
 const ends: (() => unknown)[] = [];
 afterEach(async () => {
   for (const end of ends.splice(0).toReversed()) await end();
 });
 
-for (const { title, program, isMissing } of ETCD_RELEASES)
-  describe.skipIf(isMissing)(`a copy of a real cluster: ${title}`, () => {
+for (const release of ETCD_RELEASES)
+  describe(`a copy of a real cluster: ${release.title}`, () => {
+    beforeEach((context) => skipIfMissing(context, release));
+
     it('is a scenario that puts the same keys, up to a limit that is told', async () => {
-      const etcd = await startEtcd(1, [], program);
+      const etcd = await startEtcd(1, [], release.program);
       ends.push(etcd.stop);
       const reader = readerFrom(etcd.endpoints);
       let member = '';

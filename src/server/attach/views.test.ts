@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { fromUtf8 } from '#kernel/bytes.ts';
 import { readData } from '#real/read-data.ts';
@@ -6,6 +6,7 @@ import { readerFrom } from '#server/attach/gateway.ts';
 import { ETCD_RELEASES } from '#server/testing/etcd-releases.ts';
 import { startEtcd } from '#server/testing/real-etcd.ts';
 import type { DataQuery } from '#view/data/data.ts';
+import { skipIfMissing } from '#kernel/testing/skip.ts';
 
 const ends: (() => unknown)[] = [];
 afterEach(async () => {
@@ -14,10 +15,12 @@ afterEach(async () => {
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-for (const { title, program, isMissing } of ETCD_RELEASES)
-  describe.skipIf(isMissing)(`the data views of a real cluster: ${title}`, () => {
+for (const release of ETCD_RELEASES)
+  describe(`the data views of a real cluster: ${release.title}`, () => {
+    beforeEach((context) => skipIfMissing(context, release));
+
     it('have its leases, its users and how many watch', async () => {
-      const etcd = await startEtcd(1, [], program);
+      const etcd = await startEtcd(1, [], release.program);
       ends.push(etcd.stop);
       const [url = ''] = etcd.endpoints;
       const post = (path: string, body: unknown): Promise<Response> =>
@@ -55,7 +58,7 @@ for (const { title, program, isMissing } of ETCD_RELEASES)
     });
 
     it('have what the last revisions changed, also after a compaction', async () => {
-      const etcd = await startEtcd(1, [], program);
+      const etcd = await startEtcd(1, [], release.program);
       ends.push(etcd.stop);
       const [url = ''] = etcd.endpoints;
       const post = (path: string, body: unknown): Promise<Response> =>

@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { GATEWAY_ROUTES } from '#api/json/gateway.ts';
 import { readArguments } from '#server/arguments.ts';
@@ -8,6 +8,7 @@ import { readerFrom } from '#server/attach/gateway.ts';
 import { runLine } from '#real/run-line.ts';
 import { ETCD_RELEASES } from '#server/testing/etcd-releases.ts';
 import { startEtcd } from '#server/testing/real-etcd.ts';
+import { skipIfMissing } from '#kernel/testing/skip.ts';
 
 const ends: (() => unknown)[] = [];
 afterEach(async () => {
@@ -75,10 +76,12 @@ describe('--write', () => {
   });
 });
 
-for (const { title, program, isMissing } of ETCD_RELEASES)
-  describe.skipIf(isMissing)(`commands to a real cluster: ${title}`, () => {
+for (const release of ETCD_RELEASES)
+  describe(`commands to a real cluster: ${release.title}`, () => {
+    beforeEach((context) => skipIfMissing(context, release));
+
     it('that change it run when they are agreed to, and print what etcdctl prints', async () => {
-      const etcd = await startEtcd(3, ['--strict-reconfig-check=false'], program);
+      const etcd = await startEtcd(3, ['--strict-reconfig-check=false'], release.program);
       ends.push(etcd.stop);
       const reader = readerFrom(etcd.endpoints, {}, undefined, true);
       let leader = '';

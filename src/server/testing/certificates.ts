@@ -7,10 +7,11 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Prerequisite } from '#kernel/testing/skip.ts';
 
 const PROGRAM = 'openssl';
 
-export const hasOpenssl = spawnSync(PROGRAM, ['version']).status === 0;
+export const OPENSSL: Prerequisite = { isMissing: spawnSync(PROGRAM, ['version']).status !== 0, skipReason: 'openssl is not installed' };
 
 const NEW_KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'];
 

@@ -4,17 +4,17 @@
  */
 
 import { spawnSync } from 'node:child_process';
+import type { Prerequisite } from '#kernel/testing/skip.ts';
 
 /** Tests run with each of these, and are skipped for one that is missing. */
 const WANTED = ['3.4.23', '3.5.16'];
 const UNPACKED = ['etcd-server', 'etcd-3.5.16'].map((name) => `${process.cwd()}/node_modules/.cache/${name}/usr/bin/etcd`);
 const SERVERS = [process.env['ETCD'] ?? [], 'etcd', UNPACKED].flat();
 
-export interface Release {
+export interface Release extends Prerequisite {
   readonly version: string;
   /** Empty if it is missing. */
   readonly program: string;
-  readonly isMissing: boolean;
   /** For the names of tests; it says why they are skipped. */
   readonly title: string;
 }
@@ -28,7 +28,8 @@ function releasesOf(name: string, programs: readonly string[], versionArgument: 
   return [...new Set([...found.map(({ version }) => version), ...WANTED])].map((version) => {
     const program = found.find((each) => each.version === version)?.program ?? '';
     const isMissing = program === '';
-    return { version, program, isMissing, title: `${name} ${version}${isMissing ? ' (not on this machine)' : ''}` };
+    const title = `${name} ${version}${isMissing ? ' (not on this machine)' : ''}`;
+    return { version, program, isMissing, title, skipReason: `${name} ${version} is not installed` };
   });
 }
 

@@ -4,25 +4,25 @@
  */
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 import { runPorts } from '#cli/conformance/etcd/ports.ts';
 import { filesUnder } from '#cli/conformance/etcd/run.ts';
 import { ETCDCTL_RELEASES } from '#server/testing/etcd-releases.ts';
+import { nonEmpty } from '#kernel/testing/non-empty.ts';
+import { skipIfMissing, type Prerequisite } from '#kernel/testing/skip.ts';
 
-const CURL = 'curl';
-const hasCurl = spawnSync(CURL, ['--version']).status === 0;
+const CURL: Prerequisite = { isMissing: spawnSync('curl', ['--version']).status !== 0, skipReason: 'curl is not installed' };
 
 const own = (...names: readonly string[]): readonly string[] => names.map((name) => `src/cli/conformance/etcd/recorded/${name}.txt`);
-const SHARED = '../shared/conformance/etcd';
-const hasShared = existsSync(SHARED);
-const shared = (folder: string): readonly string[] => (hasShared ? filesUnder(`${SHARED}/${folder}`, '.txt') : []);
+const RECORDINGS = join('testdata', 'etcd');
+const recorded = (folder: string): readonly string[] => nonEmpty(filesUnder(join(RECORDINGS, folder), '.txt'), `sessions in ${folder}`);
 
 const SESSIONS: Readonly<Record<string, readonly string[]>> = {
-  '3.4.23': [...own('txn-cmp', 'lock-1', 'watch-i', 'curl-gw', 'curl-v2'), ...shared('transcripts')],
-  '3.5.16': [...own('3.5/txn-compare', '3.5/gw-txn'), ...shared('3.5.16/transcripts')],
+  '3.4.23': [...own('txn-cmp', 'lock-1', 'watch-i', 'curl-gw', 'curl-v2'), ...recorded('transcripts')],
+  '3.5.16': [...own('3.5/txn-compare', '3.5/gw-txn'), ...recorded('3.5.16/transcripts')],
 };
 
 /** About how many seconds a session waits, for timeouts of clients and for an etcdctl in the background. */
@@ -36,13 +36,14 @@ const CASES = ETCDCTL_RELEASES.flatMap((release) =>
   (SESSIONS[release.version] ?? []).map((file) => ({ release, file, wait: waitOf(file) })),
 ).toSorted((a, b) => b.wait - a.wait);
 
-describe.concurrent('a recorded session through the ports (needs curl)', () => {
-  it.runIf(hasShared)(`is each of those in ${SHARED} (skipped where that is not there)`, () => {
-    expect(CASES.filter(({ file }) => file.startsWith(SHARED)).length).toBeGreaterThanOrEqual(110);
+describe.concurrent('a recorded session through the ports', () => {
+  it('covers every 3.4 and 3.5 session in testdata', () => {
+    expect(CASES.filter(({ file }) => file.startsWith(RECORDINGS)).length).toBeGreaterThanOrEqual(110);
   });
 
   for (const { release, file } of CASES)
-    it.skipIf(release.isMissing || !hasCurl)(`${release.title}: ${basename(file)}`, async () => {
+    it(`${release.title}: ${basename(file)}`, async (context) => {
+      skipIfMissing(context, release, CURL);
       const lines: string[] = [];
       const count = await runPorts([file], (line) => lines.push(line));
       expect(count, lines.join('\n')).toEqual({ passed: 1, failed: 0 });

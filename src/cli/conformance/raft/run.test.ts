@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runRaftConformance, runScript } from '#cli/conformance/raft/run.ts';
 import { parseScript } from '#cli/conformance/raft/script.ts';
+import { skipIfMissing } from '#kernel/testing/skip.ts';
 
 const UPSTREAM = '../shared/conformance/raft';
 const OWN = 'src/raft/testdata';
@@ -74,9 +75,14 @@ describe('scripts of the core', () => {
     expect(language.filter((word) => !used.has(word))).toEqual([]);
   });
 
-  it.runIf(existsSync(UPSTREAM))("passes etcd-io/raft's byte for byte", () => {
-    const { out, failed } = lines([UPSTREAM]);
+  it("passes etcd-io/raft's byte for byte", (context) => {
+    skipIfMissing(context, {
+      isMissing: !existsSync(UPSTREAM),
+      skipReason: `the third-party scripts of etcd-io/raft are not in ${UPSTREAM}`,
+    });
+    const { out, passed, failed } = lines([UPSTREAM]);
     expect(out).toEqual([]);
+    expect(passed).toBeGreaterThan(0);
     expect(failed).toBe(0);
   });
 });
