@@ -2,20 +2,35 @@
  * The linter is shown code that the project forbids; what it does not report here, it would not report in the project.
  */
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { nonEmpty } from '#kernel/testing/non-empty.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
-/** What stands in a file, and the rule that must report it. */
-const FORBIDDEN: readonly (readonly [path: string, code: string, rule: string])[] = [
-  ['src/raft/clock.ts', 'export const now = (): number => Date.now();', 'eslint(no-restricted-globals)'],
-  ['src/raft/dice.ts', 'export const roll = (): number => Math.random();', 'eslint(no-restricted-properties)'],
-  ['src/mvcc/locale.ts', 'export const order = (a: string, b: string): number => a.localeCompare(b);', 'eslint(no-restricted-properties)'],
-  ['src/etcd/later.ts', 'export async function later(): Promise<void> { await 0; }', 'oxc(no-async-await)'],
+/** A file, its contents, and the rule that must report it. */
+type Violation = readonly [path: string, code: string, rule: string];
+
+const { references } = JSON.parse(readFileSync(join(ROOT, 'tsconfig.json'), 'utf8')) as {
+  readonly references: readonly { readonly path: string }[];
+};
+const LAYERS = references.map(({ path }) => basename(path));
+/** Read from the build order, so that a new engine layer fails this test until the lint covers it. */
+const ENGINE_LAYERS = nonEmpty(LAYERS.slice(0, LAYERS.indexOf('checker') + 1), 'engine layers');
+const DETERMINISTIC_LAYERS = [...ENGINE_LAYERS, 'incident', 'history', 'lesson'];
+
+const NONDETERMINISTIC: readonly Violation[] = [
+  ['clock.ts', 'export const now = (): number => Date.now();', 'eslint(no-restricted-globals)'],
+  ['nested/dice.ts', 'export const roll = (): number => Math.random();', 'eslint(no-restricted-properties)'],
+  ['locale.ts', 'export const order = (a: string, b: string): number => a.localeCompare(b);', 'eslint(no-restricted-properties)'],
+  ['later.ts', 'export async function later(): Promise<void> { await 0; }', 'oxc(no-async-await)'],
+];
+
+const FORBIDDEN: readonly Violation[] = [
+  ...DETERMINISTIC_LAYERS.flatMap((layer) => NONDETERMINISTIC.map(([file, code, rule]) => [`src/${layer}/${file}`, code, rule] as const)),
   ['src/sim/say.ts', "console.log('x');", 'eslint(no-console)'],
   ['src/raft/any.ts', 'export const x: any = 1;', 'typescript(no-explicit-any)'],
   ['src/raft/bang.ts', 'export const first = (a: number[]): number => a[0]!;', 'typescript(no-non-null-assertion)'],
@@ -38,6 +53,8 @@ const FORBIDDEN: readonly (readonly [path: string, code: string, rule: string])[
   ['src/ui/run.ts', "eval('1');", 'eslint(no-eval)'],
   ['src/raft/only.test.ts', "import { it } from 'vitest';\nit.only('x', () => {});", 'vitest(no-focused-tests)'],
   ['src/raft/skip.test.ts', "import { it } from 'vitest';\nit.skip('x', () => {});", 'vitest(no-disabled-tests)'],
+  ['src/raft/skip-if.test.ts', "import { it } from 'vitest';\nit.skipIf(true)('x', () => {});", 'eslint(no-restricted-properties)'],
+  ['src/server/run-if.test.ts', "import { it } from 'vitest';\nit.runIf(false)('x', () => {});", 'eslint(no-restricted-properties)'],
 ];
 
 let folder = '';
@@ -52,7 +69,7 @@ beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'lint-'));
   mkdirSync(join(folder, 'tools/lint'), { recursive: true });
   for (const file of ['.oxlintrc.json', 'tools/lint/plugin.mjs']) copyFileSync(join(ROOT, file), join(folder, file));
-  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
+  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
   const options = {
     strict: true,
     target: 'es2023',
@@ -74,7 +91,10 @@ beforeAll(() => {
   const oxlint = join(ROOT, 'node_modules', 'oxlint', 'bin', 'oxlint');
   const { stdout } = spawnSync(process.execPath, [oxlint, '--type-aware', '--format=json', 'src'], { cwd: folder, encoding: 'utf8' });
   const { diagnostics } = JSON.parse(stdout) as { readonly diagnostics: readonly Diagnostic[] };
-  for (const { filename, code } of diagnostics) reported.set(filename, (reported.get(filename) ?? new Set()).add(code));
+  for (const { filename, code } of diagnostics) {
+    const path = filename.replaceAll('\\', '/');
+    reported.set(path, (reported.get(path) ?? new Set()).add(code));
+  }
 });
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
