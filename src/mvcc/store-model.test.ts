@@ -160,6 +160,7 @@ test('a store compacted twice keeps exactly what can still be read', () => {
 });
 
 test('the hash that a compaction of 3.5 makes in batches is HashKV of its revision before it, whatever was compacted earlier', () => {
+  expect.hasAssertions();
   fc.assert(
     fc.property(fc.array(action, { minLength: 5, maxLength: 60, size: 'max' }), fc.integer({ min: 1, max: 7 }), (actions, batch) => {
       let store = new MvccStore({ profile: '3.5' });

@@ -36,6 +36,7 @@ describe('the smallest part', () => {
   });
 
   it('is possible without any member or last entry', () => {
+    expect.hasAssertions();
     for (const { text, verdict } of FIGURES) {
       if (verdict === 'possible') continue;
       const answer = answerTo(text);

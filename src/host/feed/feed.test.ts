@@ -159,6 +159,7 @@ describe('the feed of a leader that is cut off and comes back', () => {
   });
 
   it('counts up, and every fact names an event of the trace and its cause', () => {
+    expect.hasAssertions();
     for (const [i, item] of stage.items.entries()) {
       expect(item.seq).toBe(i + 1);
       expect(stage.ids.has(item.id)).toBe(true);

@@ -74,8 +74,9 @@ describe('adaptive pace', () => {
   it('keeps every followed message at least 250 ms in flight', () => {
     const trips: Trip[] = [];
     for (let i = 0; i < 40; i++) trips.push({ from: i * 3000, to: i * 3000 + 1000 + ((i * 7919) % 9000) });
-    for (const wall of play({ until: 2 * SECOND, trips, waiting: true }).tripWall)
-      expect(wall).toBeGreaterThanOrEqual(FLIGHT_WALL_MICROS * 0.999);
+    const { tripWall } = play({ until: 2 * SECOND, trips, waiting: true });
+    expect(tripWall).toHaveLength(trips.length);
+    for (const wall of tripWall) expect(wall).toBeGreaterThanOrEqual(FLIGHT_WALL_MICROS * 0.999);
   });
 
   it('keeps a leg of an election below 0.6 s even when one message is four times slower than the other', () => {

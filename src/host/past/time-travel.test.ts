@@ -401,5 +401,6 @@ describe('a step of one state change', () => {
     const after = page.frame.now;
     await page.conductor.stepBack('state');
     expect(page.frame.now).toBeLessThan(after);
+    expect(states()).toEqual(before);
   });
 });

@@ -100,6 +100,7 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
   });
 
   it('goes on from where it came back to as if there had been no end', async () => {
+    expect.hasAssertions();
     const page = await atFullSpeed();
     const moments = await momentsOf(page, 'for i in $(seq 1 30); do etcdctl put k$i v$i; done');
     for (const { storage } of moments.filter((_, i) => i % 5 === 0)) {

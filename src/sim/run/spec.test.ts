@@ -71,6 +71,7 @@ describe('a run as data', () => {
       validateRunSpec(JSON.parse(JSON.stringify({ ...spec, commands }))),
     ]) {
       if (again.type === 'error') throw new Error(`${again.where} ${again.message}`);
+      expect(again.spec.commands).toHaveLength(commands.length);
       for (const [i, { command }] of again.spec.commands.entries())
         expect([command, encodePlain(command as unknown as Plain)]).toEqual([commands[i]?.command, bytes[i]]); // as above
     }

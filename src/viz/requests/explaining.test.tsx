@@ -59,6 +59,7 @@ describe('the life of a request', () => {
   });
 
   it('never writes a duration beyond the edge', () => {
+    expect.hasAssertions();
     for (const width of [300, 360, 460, 800])
       for (const { text } of requestLifeScene(life, 11_000, width).rows)
         expect(text.anchor === 'start' ? text.x + 41 : text.x).toBeLessThanOrEqual(width);

@@ -158,6 +158,7 @@ describe.each([
 });
 
 it('beside a lesson a room finds the name of each member below it, and not inside the ring', () => {
+  expect.hasAssertions();
   const { members } = sceneOf(5, 327, 317, { bare: true });
   for (const { label, place } of members.slice(1)) expect([label.x, label.y > place.y]).toEqual([place.x, true]);
 });
