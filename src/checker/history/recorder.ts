@@ -44,6 +44,13 @@ interface OpenStream {
   readonly byId: Map<number, OpenWatch>;
 }
 
+/** The calls that are in progress. */
+export interface SavedRecorder {
+  readonly calls: readonly (readonly [string, OpenCall])[];
+  readonly streams: readonly (readonly [string, Omit<OpenStream, 'byId'>, readonly OpenWatch[]])[];
+  readonly silent: readonly (readonly [string, Extract<ClientCallEvent, { readonly type: 'open' }>])[];
+}
+
 interface Caller {
   readonly name: string;
 }
@@ -60,7 +67,7 @@ export interface HistoryHooks {
 export class HistoryRecorder {
   readonly #hooks: HistoryHooks;
   readonly #keeps: boolean;
-  readonly #holds: (term: number) => boolean;
+  readonly #holds: (term: number, member: number) => boolean;
   readonly #operations: (Operation | undefined)[] = [];
   readonly #calls = new Map<string, OpenCall>();
   readonly #streams = new Map<string, OpenStream>();
@@ -73,7 +80,7 @@ export class HistoryRecorder {
    * @param keeps false: nothing is kept, and {@link history} is empty
    * @param holds whether a lease that is renewed in a term is sure to live as long as is said
    */
-  constructor(hooks: HistoryHooks, keeps = true, holds: (term: number) => boolean = () => true) {
+  constructor(hooks: HistoryHooks, keeps = true, holds: (term: number, member: number) => boolean = () => true) {
     this.#hooks = hooks;
     this.#keeps = keeps;
     this.#holds = holds;
@@ -100,6 +107,26 @@ export class HistoryRecorder {
     const stream = this.#streams.get(key);
     if (stream !== undefined) this.#onStream(key, stream, event, at);
     else this.#onCall(key, event, at);
+  }
+
+  openWatches(): readonly Watch[] {
+    return [...this.#streams.values()].flatMap(({ byId }) => [...byId.values()]);
+  }
+
+  /** Returns the state of a recorder that keeps no history, for a checkpoint. */
+  save(): SavedRecorder {
+    return {
+      calls: [...this.#calls],
+      streams: [...this.#streams].map(([key, { byId, ...stream }]) => [key, stream, [...byId.values()]]),
+      silent: [...this.#silent],
+    };
+  }
+
+  load({ calls, streams, silent }: SavedRecorder): void {
+    for (const [key, call] of calls) this.#calls.set(key, call);
+    for (const [key, { client, call, member, asked }, watches] of streams)
+      this.#streams.set(key, { client, call, member, asked, byId: new Map(watches.map((watch) => [watch.id, watch])) });
+    for (const [key, event] of silent) this.#silent.set(key, event);
   }
 
   /** The history so far: what has no answer yet is unknown. */
@@ -137,7 +164,7 @@ export class HistoryRecorder {
         // The stream of a lease stays open: its first answer is the one that was waited for. TTL 0 says that the lease
         // is gone.
         if (open.method === LeaseService.LeaseKeepAlive.path)
-          this.#close(key, open, renewal(open.answer, this.#holds(termOf(event.body))), at);
+          this.#close(key, open, renewal(open.answer, this.#holds(termOf(event.body), open.operation.member)), at);
         return;
       case 'end':
         this.#close(key, open, outcomeOf(open.answer, event.code, event.message), at);

@@ -1,31 +1,18 @@
 /**
- * The cheap checks of a run that is being played, for the page and beside the complete ones in chaos runs: what members
- * write into the trace, what they show after each step, and each answer that a client gets. Looks on only.
+ * The inexpensive checks that run while a simulation does: on the page, and beside the complete checks in chaos runs.
+ * They read the members' traces, each member's status after a step, and every response to a client, in every cluster.
  */
 
 import type { Slot } from '#sim/state/slot.ts';
 import type { World } from '#sim/world/world.ts';
 import { isRunning, type WorldListener } from '#sim/state/world-core.ts';
-import { ClientChecks } from '#checker/live/answers.ts';
-import { HistoryRecorder, type HistoryHooks } from '#checker/history/recorder.ts';
-import type { History } from '#checker/history/operations.ts';
-import { rememberIn } from '#checker/report/remember.ts';
+import { ClusterChecks, type SavedClusterChecks } from '#checker/live/cluster-checks.ts';
+import { HistoryRecorder, type HistoryHooks, type SavedRecorder } from '#checker/history/recorder.ts';
+import { operationName, type History } from '#checker/history/operations.ts';
+import type { SavedBlock } from '#checker/report/bounded-map.ts';
 import { Scoreboard } from '#checker/report/scoreboard.ts';
-import { TraceChecks } from '#checker/raft/trace-checks.ts';
-import { V2Checks } from '#checker/live/v2.ts';
-import { WatchChecks } from '#checker/live/watch.ts';
-
-/** Applied indexes whose revision is remembered; the oldest are forgotten. */
-const REVISIONS_MAX = 5000;
-
-/** How long a proposal may wait (etcd's ReqTimeout of usual settings), µs. */
-const REQUEST_MICROS = 7_000_000;
-
-interface Shown {
-  readonly revision: number;
-  readonly by: string;
-}
-type Revisions = Map<number, Shown>;
+import { TraceChecks, type SavedTraceChecks } from '#checker/raft/trace-checks.ts';
+import { WatchChecks, type SavedWatchChecks } from '#checker/live/watch.ts';
 
 export interface LiveRules {
   /** The history of clients is kept for the complete checks. */
@@ -34,31 +21,46 @@ export interface LiveRules {
   readonly clockRateMax: number;
 }
 
+/** Identifies the data that a member serves. */
+interface Store {
+  readonly folder: string | undefined;
+  readonly restores: number;
+  readonly cluster: string;
+}
+
+/** Everything that later verdicts depend on, except for the scoreboard. Stored: see docs/stored-runs.md. */
+export interface SavedLiveChecks {
+  readonly trace: SavedTraceChecks;
+  readonly recorder: SavedRecorder;
+  readonly watches: SavedWatchChecks;
+  readonly clusters: readonly (readonly [string, SavedClusterChecks])[];
+  readonly stores: readonly (readonly [number, Store])[];
+}
+
 /** Mutable; one for each run. */
 export class LiveChecks {
   readonly board = new Scoreboard();
   readonly #trace: TraceChecks;
-  readonly #clients: ClientChecks;
   readonly #recorder: HistoryRecorder;
-  readonly #v2 = new V2Checks(this.board);
-  /** Revision after an applied entry, by cluster. */
-  readonly #revisions = new Map<string, Revisions>();
-  /** Where each member's data lies. */
-  readonly #stores = new Map<number, { readonly folder: string | undefined; readonly restores: number }>();
-  /** Id of the cluster whose clients are checked: the first of the run, and another when none of its members runs. */
-  #cluster: string | undefined;
-  /** The newest term that anybody was seen to lead. */
-  #ledTerm = 0;
-  /** When somebody was last seen to lead in an older term, virtual µs. */
-  #deposedAt = -Infinity;
+  readonly #watches: WatchChecks;
+  /** By cluster ID. */
+  readonly #clusters = new Map<string, ClusterChecks>();
+  /** By member, as last seen. */
+  readonly #stores = new Map<number, Store>();
+  /** The cluster that {@link history} covers: the first of the run, or its successor once none of its members runs. */
+  #recorded: string | undefined;
+  /** Calls to other clusters than that one. */
+  readonly #unrecorded = new Set<string>();
   readonly #world: () => World | undefined;
+  readonly #rules: LiveRules;
 
   /**
    * @param world undefined before its first instant
-   * @param also told of what clients ask and hear
+   * @param also notified of requests and responses
    */
-  constructor(world: () => World | undefined, profile: string, { keeps, clockRateMax }: LiveRules, also?: HistoryHooks) {
+  constructor(world: () => World | undefined, profile: string, rules: LiveRules, also?: HistoryHooks) {
     this.#world = world;
+    this.#rules = rules;
     this.#trace = new TraceChecks(this.board, (actor) => {
       const slot = world()?.core.slots[actor - 1];
       return {
@@ -68,34 +70,39 @@ export class LiveChecks {
         cluster: slot?.cluster?.id ?? '',
       };
     });
-    this.#clients = new ClientChecks(this.board, clockRateMax);
-    const watches = new WatchChecks(this.board, this.#clients, profile === '3.4.23');
+    this.#watches = new WatchChecks(this.board, profile === '3.4.23');
     this.#recorder = new HistoryRecorder(
       {
         opened: (operation) => {
-          this.#clients.opened(operation);
+          this.#clusterOf(operation.member)?.clients.opened(operation);
           also?.opened(operation);
         },
         closed: (operation) => {
-          this.#clients.closed(operation);
+          this.#clusterOf(operation.member)?.clients.closed(operation);
           also?.closed(operation);
         },
         watched: (watch, answer) => {
-          watches.watched(watch, answer);
+          const known = this.#clusterOf(watch.member)?.clients.known;
+          if (known !== undefined) this.#watches.watched(watch, answer, known);
           also?.watched(watch, answer);
         },
       },
-      keeps,
-      (term) => term >= this.#ledTerm && !this.#isDeposedAbout(),
+      rules.keeps,
+      (term, member) => this.#clusterOf(member)?.isRenewalBinding(term, world()?.now ?? 0) ?? true,
     );
   }
 
-  /** What the world must tell. */
+  /** To be passed to the simulation. */
   readonly listener: Pick<Required<WorldListener>, 'call' | 'member'> = {
     call: (client, number, event, at) => {
-      if (event.type === 'open' && this.#isOfOtherCluster(this.#world()?.core.slots[event.member - 1])) return;
       this.#recorder.hear(client, number, event, at);
-      this.#v2.hear(client.name, number, event, at);
+      if (event.type !== 'open') {
+        for (const { v2 } of this.#clusters.values()) v2.hear(client.name, number, event, at);
+        return;
+      }
+      this.#clusterOf(event.member)?.v2.hear(client.name, number, event, at);
+      if (this.#rules.keeps && this.#isUnrecorded(this.#world()?.core.slots[event.member - 1]))
+        this.#unrecorded.add(operationName({ client: client.name, call: number }));
     },
     member: (actor, trace) => this.#trace.hear(actor, trace, this.#world()?.now ?? 0),
   };
@@ -105,60 +112,64 @@ export class LiveChecks {
     return this.#trace.reachedAt(revision);
   }
 
+  /** Returns the client history for the complete checks, which model a single cluster. */
   history(): History {
-    return this.#recorder.history();
+    const { operations, watches } = this.#recorder.history();
+    const isRecorded = (call: Parameters<typeof operationName>[0]): boolean => !this.#unrecorded.has(operationName(call));
+    return { operations: operations.filter(isRecorded), watches: watches.filter(isRecorded) };
   }
 
-  /**
-   * Whether a deposed leader may still end leases: it does not know better, or its proposals are still on their way.
-   */
-  #isDeposedAbout(): boolean {
-    return (this.#world()?.now ?? 0) < this.#deposedAt + REQUEST_MICROS;
+  #isUnrecorded(slot: Slot | undefined): boolean {
+    return this.#recorded !== undefined && slot?.cluster !== undefined && slot.cluster.id !== this.#recorded;
   }
 
-  #isOfOtherCluster(slot: Slot | undefined): boolean {
-    return this.#cluster !== undefined && slot?.cluster !== undefined && slot.cluster.id !== this.#cluster;
+  /** Returns the checks of a member's cluster, or undefined if the member has never been in one. */
+  #clusterOf(actor: number): ClusterChecks | undefined {
+    const id = this.#world()?.core.slots[actor - 1]?.cluster?.id ?? this.#stores.get(actor)?.cluster;
+    return id === undefined ? undefined : this.#cluster(id);
   }
 
-  /** Looks at a member that did something. @param at virtual µs */
+  #cluster(id: string): ClusterChecks {
+    let checks = this.#clusters.get(id);
+    if (checks === undefined) this.#clusters.set(id, (checks = new ClusterChecks(this.board, this.#rules.clockRateMax)));
+    return checks;
+  }
+
+  /** Checks a member after a step. @param at virtual µs */
   look(at: number, slot: Slot): void {
     const { status, actor, config, restores = 0 } = slot;
     if (status === undefined || status.term === 0) return;
     const known = this.#stores.get(actor);
-    const isOtherStore = known === undefined || known.folder !== config.folder || known.restores !== restores;
-    if (isOtherStore) this.#stores.set(actor, { folder: config.folder, restores });
-    const slots = this.#world()?.core.slots ?? [];
-    const isSuccessor = this.#isOfOtherCluster(slot) && !slots.some((other) => isRunning(other) && other.cluster?.id === this.#cluster);
-    if (this.#cluster === undefined || isSuccessor) this.#cluster = slot.cluster?.id;
-    // A store that was restored, or made to go on alone, begins a history of its own.
-    if ((known !== undefined && isOtherStore) || isSuccessor) {
-      this.#clients.forget();
-      this.#v2.forget();
-      this.#revisions.clear();
-      this.#ledTerm = 0;
+    const id = slot.cluster?.id ?? known?.cluster ?? '';
+    const cluster = this.#cluster(id);
+    if (known === undefined || known.folder !== config.folder || known.restores !== restores || known.cluster !== id) {
+      this.#stores.set(actor, { folder: config.folder, restores, cluster: id });
+      if (known !== undefined) cluster.forget();
     }
-    if (status.role === 'leader') this.#ledTerm = Math.max(this.#ledTerm, status.term);
-    if (slots.some(({ life, status: s }) => (life === 'up' || life === 'frozen') && s?.role === 'leader' && s.term < this.#ledTerm))
-      this.#deposedAt = at;
+    const slots = this.#world()?.core.slots ?? [];
+    const isSuccessor = this.#isUnrecorded(slot) && !slots.some((other) => isRunning(other) && other.cluster?.id === this.#recorded);
+    if (this.#recorded === undefined || isSuccessor) this.#recorded = slot.cluster?.id;
     this.#trace.look(actor, status);
-    this.#checkRevision(at, slot, status);
+    cluster.look(at, slot, status, slots);
   }
 
-  /** Members of one cluster that applied the same entries have the same revision. */
-  #checkRevision(at: number, { name, cluster }: Slot, { applied, revision }: NonNullable<Slot['status']>): void {
-    const id = cluster?.id ?? '';
-    let revisions = this.#revisions.get(id);
-    if (revisions === undefined) this.#revisions.set(id, (revisions = new Map<number, Shown>()));
-    this.board.checked('state-machine-safety', at);
-    const known = revisions.get(applied);
-    if (known === undefined) rememberIn(revisions, applied, { revision, by: name }, REVISIONS_MAX);
-    else if (known.revision !== revision)
-      this.#clients.report(
-        'state-machine-safety',
-        at,
-        [known.by, name],
-        `after entry ${applied}: revision ${known.revision} on ${known.by}, ${revision} on ${name}`,
-        [],
-      );
+  /** Returns the state for a checkpoint, without {@link history}. It shares mutable objects, so encode it at once. */
+  save(blocks: SavedBlock[]): SavedLiveChecks {
+    return {
+      trace: this.#trace.save(blocks),
+      recorder: this.#recorder.save(),
+      watches: this.#watches.save(this.#recorder.openWatches()),
+      clusters: [...this.#clusters].map(([id, checks]) => [id, checks.save(blocks)]),
+      stores: [...this.#stores],
+    };
+  }
+
+  /** Loads saved state into checks that have not seen anything yet. */
+  load(saved: SavedLiveChecks, blocks: readonly SavedBlock[]): void {
+    this.#trace.load(saved.trace, blocks);
+    this.#recorder.load(saved.recorder);
+    this.#watches.load(saved.watches, this.#recorder.openWatches());
+    for (const [id, checks] of saved.clusters) this.#cluster(id).load(checks, blocks);
+    for (const [actor, store] of saved.stores) this.#stores.set(actor, store);
   }
 }

@@ -26,7 +26,7 @@ const get = (key: string): Action => ({
 class Stage {
   readonly board = new Scoreboard();
   readonly #clients = new ClientChecks(this.board);
-  readonly #watches = new WatchChecks(this.board, this.#clients, false);
+  readonly #watches = new WatchChecks(this.board, false);
   #call = 0;
 
   /** An answered operation between two moments (ms). */
@@ -67,7 +67,7 @@ class Stage {
         typeof one === 'number'
           ? { at: i, revision: one, events: [], fragment: false }
           : { at: i, revision: one.at(-1)?.kv.mod ?? 0, events: one, fragment: false };
-      this.#watches.watched(watch, answer);
+      this.#watches.watched(watch, answer, this.#clients.known);
     }
     return this;
   }

@@ -17,7 +17,7 @@ import {
 } from '#checker/history/operations.ts';
 import { operationText, versionText } from '#checker/history/text.ts';
 import { KnownChanges } from '#checker/live/known-changes.ts';
-import { rememberIn } from '#checker/report/remember.ts';
+import { BoundedMap, type SavedBlock, type SavedMap } from '#checker/report/bounded-map.ts';
 import type { Scoreboard } from '#checker/report/scoreboard.ts';
 import type { Property } from '#checker/report/violation.ts';
 
@@ -27,33 +27,52 @@ const REMEMBERED_MAX = 5000;
 type Opened = Omit<Operation, 'outcome' | 'returnedAt'>;
 type TxnAnswer = Extract<Answer, { readonly type: 'txn' }>;
 
+/** A completed operation, reduced to the fields that later checks and reports need. */
+interface Witness {
+  readonly name: string;
+  readonly text: string;
+  readonly revision: number;
+  readonly returnedAt: number;
+}
+
+/** The newest revision that any client has been shown. */
 interface Floor {
   readonly revision: number;
-  readonly by: Operation | undefined;
+  readonly by: string | undefined;
 }
+
+const NO_FLOOR: Floor = { revision: 0, by: undefined };
 
 interface Lease {
   /** Virtual µs before which it must not end. */
   readonly until: number;
-  readonly by: Operation;
+  readonly by: string;
 }
 
-const revisionOf = ({ outcome }: Operation): number => (outcome.type === 'ok' ? outcome.answer.revision : 0);
+export interface SavedClientChecks {
+  readonly known: SavedMap;
+  readonly newest: Floor;
+  readonly floors: readonly (readonly [string, Floor])[];
+  readonly writers: SavedMap;
+  readonly sessions: SavedMap;
+  readonly leases: SavedMap;
+  readonly revoked: SavedMap;
+}
 
-/** Mutable; one for each run. */
+/** Mutable; one for each cluster. */
 export class ClientChecks {
   readonly known = new KnownChanges();
   readonly #board: Scoreboard;
   readonly #clockRateMax: number;
-  #newest: Floor = { revision: 0, by: undefined };
+  #newest = NO_FLOOR;
   /** For each open operation, what was known when it began. */
   readonly #floors = new Map<string, Floor>();
-  readonly #writers = new Map<number, Operation>();
+  readonly #writers = new BoundedMap<number, Pick<Witness, 'name' | 'text'>>(REMEMBERED_MAX);
   /** The last answer of each session of a client with a member. */
-  readonly #sessions = new Map<string, Operation>();
-  readonly #leases = new Map<bigint, Lease>();
+  readonly #sessions = new BoundedMap<string, Witness>(REMEMBERED_MAX);
+  readonly #leases = new BoundedMap<bigint, Lease>(REMEMBERED_MAX);
   /** Leases that somebody asked to end. */
-  readonly #revoked = new Map<bigint, true>();
+  readonly #revoked = new BoundedMap<bigint, true>(REMEMBERED_MAX);
 
   /** @param clockRateMax the fastest clock of a member: leases end by it */
   constructor(board: Scoreboard, clockRateMax = 1) {
@@ -64,21 +83,44 @@ export class ClientChecks {
   /** Another store is served from now on (restored, forced): what was known of the old one counts no more. */
   forget(): void {
     this.known.clear();
-    this.#newest = { revision: 0, by: undefined };
+    this.#newest = NO_FLOOR;
     this.#writers.clear();
     this.#sessions.clear();
     this.#leases.clear();
     for (const name of this.#floors.keys()) this.#floors.set(name, this.#newest);
   }
 
+  save(blocks: SavedBlock[]): SavedClientChecks {
+    return {
+      known: this.known.save(blocks),
+      newest: this.#newest,
+      floors: [...this.#floors],
+      writers: this.#writers.save(blocks),
+      sessions: this.#sessions.save(blocks),
+      leases: this.#leases.save(blocks),
+      revoked: this.#revoked.save(blocks),
+    };
+  }
+
+  load(saved: SavedClientChecks, blocks: readonly SavedBlock[]): void {
+    this.known.load(saved.known, blocks);
+    this.#newest = saved.newest;
+    for (const [name, floor] of saved.floors) this.#floors.set(name, floor);
+    this.#writers.load(saved.writers, blocks);
+    this.#sessions.load(saved.sessions, blocks);
+    this.#leases.load(saved.leases, blocks);
+    this.#revoked.load(saved.revoked, blocks);
+  }
+
   opened(op: Opened): void {
     this.#floors.set(operationName(op), this.#newest);
-    if (op.request.type === 'lease-revoke') rememberIn(this.#revoked, op.request.id, true, REMEMBERED_MAX);
+    if (op.request.type === 'lease-revoke') this.#revoked.set(op.request.id, true);
   }
 
   closed(op: Operation): void {
     const name = operationName(op);
-    const floor = this.#floors.get(name) ?? this.#newest;
+    // A request that was sent before its member joined this cluster has no floor.
+    const floor = this.#floors.get(name) ?? NO_FLOOR;
     this.#floors.delete(name);
     const { outcome, request } = op;
     if (outcome.type === 'failed' && outcome.code === 5) this.#checkLease(op);
@@ -86,21 +128,22 @@ export class ClientChecks {
     const { answer } = outcome;
     if (request.type === 'lease-grant' || request.type === 'lease-renew') this.#keepLease(op, answer);
     if (answer.revision === 0) return;
-    this.#checkSession(op);
-    if (request.type === 'txn' && answer.type === 'txn') this.#checkTxn(op, request, answer, floor);
-    if (answer.revision > this.#newest.revision) this.#newest = { revision: answer.revision, by: op };
+    const text = operationText(op);
+    this.#checkSession(op, { name, text, revision: answer.revision, returnedAt: op.returnedAt });
+    if (request.type === 'txn' && answer.type === 'txn') this.#checkTxn(op, request, answer, floor, text);
+    if (answer.revision > this.#newest.revision) this.#newest = { revision: answer.revision, by: text };
   }
 
   report(property: Property, at: number, members: readonly string[], detail: string, events: readonly string[]): void {
     this.#board.violated({ property, members, index: 0, at: simTime(at), detail, events });
   }
 
-  #against(property: Property, op: Operation, detail: string, ...others: readonly (Operation | string | undefined)[]): void {
-    const events = others.flatMap((other) => (other === undefined ? [] : [typeof other === 'string' ? other : operationText(other)]));
+  #against(property: Property, op: Operation, detail: string, ...others: readonly (string | undefined)[]): void {
+    const events = others.filter((other) => other !== undefined);
     this.report(property, op.returnedAt, [operationName(op)], detail, [...events, operationText(op)]);
   }
 
-  #checkTxn(op: Operation, request: TxnRequest, answer: TxnAnswer, floor: Floor): void {
+  #checkTxn(op: Operation, request: TxnRequest, answer: TxnAnswer, floor: Floor, text: string): void {
     const { revision } = answer;
     const actions = answer.succeeded ? request.success : request.failure;
     const writes = mayWrite(request) && hasWritten(actions, answer);
@@ -114,16 +157,15 @@ export class ClientChecks {
           floor.by,
         );
     }
-    if (writes) this.#takeWrite(op, actions, answer);
+    if (writes) this.#takeWrite(op, actions, answer, text);
     else for (const [i, action] of actions.entries()) this.#checkRead(op, request, action, answer.results[i], revision);
   }
 
-  #takeWrite(op: Operation, actions: readonly Action[], { revision, results }: TxnAnswer): void {
+  #takeWrite(op: Operation, actions: readonly Action[], { revision, results }: TxnAnswer, by: string): void {
     this.#board.checked('one-revision', op.returnedAt);
     const other = this.#writers.get(revision);
-    if (other === undefined) rememberIn(this.#writers, revision, op, REMEMBERED_MAX);
-    else this.#against('one-revision', op, `revision ${revision} was given to ${operationName(other)} too`, other);
-    const by = operationText(op);
+    if (other === undefined) this.#writers.set(revision, { name: operationName(op), text: by });
+    else this.#against('one-revision', op, `revision ${revision} was given to ${other.name} too`, other.text);
     for (const [i, action] of actions.entries()) {
       const result = results[i];
       if (action.type === 'put') this.#learn(op, action.key, revision, action.value, undefined, by);
@@ -164,15 +206,15 @@ export class ClientChecks {
   }
 
   /** What one client hears from one member never goes back, not even where it asks for stale reads. */
-  #checkSession(op: Operation): void {
+  #checkSession(op: Operation, seen: Witness): void {
     if (op.member === 0) return;
     this.#board.checked('monotone-revision', op.returnedAt);
     const session = `${op.client} ${op.member}`;
     const before = this.#sessions.get(session);
-    const isBack = before !== undefined && revisionOf(op) < revisionOf(before);
-    if (!isBack) rememberIn(this.#sessions, session, op, REMEMBERED_MAX);
+    const isBack = before !== undefined && seen.revision < before.revision;
+    if (!isBack) this.#sessions.set(session, seen);
     else if (before.returnedAt < op.invokedAt)
-      this.#against('monotone-revision', op, `the member answered with revision ${revisionOf(op)} after ${revisionOf(before)}`, before);
+      this.#against('monotone-revision', op, `the member answered with revision ${seen.revision} after ${before.revision}`, before.text);
   }
 
   /** A lease lives at least its time from when it was asked for. */
@@ -181,7 +223,7 @@ export class ClientChecks {
     this.#board.checked('lease-floor', op.returnedAt);
     const until = op.invokedAt + (Number(answer.ttl) * 1_000_000) / this.#clockRateMax;
     const known = this.#leases.get(answer.id);
-    if (known === undefined || known.until < until) rememberIn(this.#leases, answer.id, { until, by: op }, REMEMBERED_MAX);
+    if (known === undefined || known.until < until) this.#leases.set(answer.id, { until, by: operationText(op) });
   }
 
   /** A lease was not found. */

@@ -1,65 +1,93 @@
-/**
- * What answers and watches have shown of the history of keys so far: bounded, so that it can be kept while a run is
- * played. Holes are normal.
- */
+/** The key changes that responses and watch events have shown so far. The history is bounded and may have gaps. */
 
 import type { Version } from '#checker/history/operations.ts';
-import { rememberIn } from '#checker/report/remember.ts';
+import { BoundedMap, type SavedBlock, type SavedMap } from '#checker/report/bounded-map.ts';
 
-/** Keys, and changes of one key, that are remembered; the oldest are forgotten. */
-const KEYS_MAX = 2000;
-const CHANGES_MAX = 100;
+/** Changes that are remembered; the oldest are forgotten. */
+const CHANGES_MAX = 10_000;
+/** Longer values are remembered as a prefix and a hash, to keep checkpoints small. */
+const VALUE_MAX = 32;
 
-/** A change of a key as somebody saw it. */
+/** A change of a key, as a client saw it. */
 export interface KnownChange {
-  readonly key: string;
   readonly revision: number;
-  /** Undefined: it was deleted. */
+  /** Undefined if the key was deleted. */
   readonly value: string | undefined;
-  /** All of it, where an answer or an event showed it. */
-  readonly whole: Version | undefined;
+  /** The key's metadata, if a response or an event showed it. */
+  readonly whole: Pick<Version, 'create' | 'version' | 'lease'> | undefined;
   /** Who saw it, for a report. */
   readonly by: string;
 }
 
-/** Mutable. */
+const idOf = (key: string, revision: number): string => `${revision} ${key}`;
+
+function parseId(id: string): readonly [key: string, revision: number] {
+  const space = id.indexOf(' ');
+  return [id.slice(space + 1), Number(id.slice(0, space))];
+}
+
 export class KnownChanges {
-  readonly #byKey = new Map<string, KnownChange[]>();
+  readonly #changes = new BoundedMap<string, KnownChange>(CHANGES_MAX, (id) => this.#unindex(...parseId(id)));
+  /** The revisions of each key's known changes, ascending. */
+  readonly #revisions = new Map<string, number[]>();
 
   clear(): void {
-    this.#byKey.clear();
+    this.#changes.clear();
+    this.#revisions.clear();
   }
 
-  /** Takes in what somebody saw; gives what was known of the same change if that differs. */
-  learn(change: KnownChange): KnownChange | undefined {
-    let list = this.#byKey.get(change.key);
-    if (list === undefined) {
-      list = [];
-      rememberIn(this.#byKey, change.key, list, KEYS_MAX);
-    }
-    let at = list.length;
-    while (at > 0 && (list[at - 1]?.revision ?? 0) >= change.revision) at--;
-    const known = list[at];
-    if (known?.revision !== change.revision) {
-      list.splice(at, 0, change);
-      if (list.length > CHANGES_MAX) list.shift();
+  /** Records a change. Returns the earlier record of the same change if the two contradict each other. */
+  learn(change: KnownChange & { readonly key: string }): KnownChange | undefined {
+    const { key, revision, by } = change;
+    const id = idOf(key, revision);
+    const value = change.value === undefined ? undefined : shortened(change.value);
+    const whole = change.whole && { create: change.whole.create, version: change.whole.version, lease: change.whole.lease };
+    const known = this.#changes.get(id);
+    if (known === undefined) {
+      this.#index(key, revision);
+      this.#changes.set(id, { revision, value, whole, by });
       return undefined;
     }
-    if (known.value !== change.value || !isSameWhole(known.whole, change.whole)) return known;
-    if (known.whole === undefined && change.whole !== undefined) list[at] = { ...known, whole: change.whole };
+    if (known.value !== value || !isSameWhole(known.whole, whole)) return known;
+    if (known.whole === undefined && whole !== undefined) this.#changes.set(id, { revision, value, whole, by: known.by });
     return undefined;
   }
 
-  /** The newest known change of a key at or before a revision. */
+  /** Returns the newest known change of a key at or before a revision. */
   lastAt(key: string, revision: number): KnownChange | undefined {
-    const list = this.#byKey.get(key) ?? [];
-    for (let i = list.length - 1; i >= 0; i--) {
-      const change = list[i];
-      if (change !== undefined && change.revision <= revision) return change;
-    }
-    return undefined;
+    const found = this.#revisions.get(key)?.findLast((each) => each <= revision);
+    return found === undefined ? undefined : this.#changes.get(idOf(key, found));
+  }
+
+  save(blocks: SavedBlock[]): SavedMap {
+    return this.#changes.save(blocks);
+  }
+
+  load(saved: SavedMap, blocks: readonly SavedBlock[]): void {
+    this.#changes.load(saved, blocks);
+    for (const id of this.#changes.keys()) this.#index(...parseId(id));
+  }
+
+  #index(key: string, revision: number): void {
+    const revisions = this.#revisions.get(key);
+    if (revisions === undefined) this.#revisions.set(key, [revision]);
+    else revisions.splice(revisions.findLastIndex((each) => each < revision) + 1, 0, revision);
+  }
+
+  #unindex(key: string, revision: number): void {
+    const revisions = this.#revisions.get(key);
+    if (revisions?.length === 1) this.#revisions.delete(key);
+    else revisions?.splice(revisions.indexOf(revision), 1);
   }
 }
 
-const isSameWhole = (a: Version | undefined, b: Version | undefined): boolean =>
+/** Returns a short value as it is, and a long one as its prefix, its length and its FNV-1a hash. */
+function shortened(value: string): string {
+  if (value.length <= VALUE_MAX) return value;
+  let hash = 0x811c9dc5;
+  for (let i = VALUE_MAX; i < value.length; i++) hash = Math.imul(hash ^ value.charCodeAt(i), 0x01000193);
+  return `${value.slice(0, VALUE_MAX)} ${value.length} ${hash}`;
+}
+
+const isSameWhole = (a: KnownChange['whole'], b: KnownChange['whole']): boolean =>
   a === undefined || b === undefined || (a.create === b.create && a.version === b.version && a.lease === b.lease);

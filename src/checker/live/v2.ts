@@ -8,7 +8,7 @@ import { fromUtf8, type Bytes } from '#kernel/bytes.ts';
 import { simTime } from '#kernel/brand.ts';
 import type { ClientCallEvent } from '#sim/state/world-core.ts';
 import { KnownChanges } from '#checker/live/known-changes.ts';
-import { rememberIn } from '#checker/report/remember.ts';
+import { BoundedMap, type SavedBlock, type SavedMap } from '#checker/report/bounded-map.ts';
 import type { Scoreboard } from '#checker/report/scoreboard.ts';
 
 /** Writes and sessions that are remembered; the oldest are forgotten. */
@@ -49,13 +49,21 @@ interface Answer {
   readonly modified: number;
 }
 
-/** Mutable; one for each run. */
+export interface SavedV2Checks {
+  readonly open: readonly OpenRequest[];
+  readonly known: SavedMap;
+  readonly writers: SavedMap;
+  readonly sessions: SavedMap;
+  readonly newest: Floor;
+}
+
+/** Mutable; one for each cluster. */
 export class V2Checks {
   readonly #board: Scoreboard;
   readonly #open = new Map<string, OpenRequest>();
   readonly #known = new KnownChanges();
-  readonly #writers = new Map<number, string>();
-  readonly #sessions = new Map<string, { readonly index: number; readonly returnedAt: number; readonly by: string }>();
+  readonly #writers = new BoundedMap<number, string>(REMEMBERED_MAX);
+  readonly #sessions = new BoundedMap<string, { readonly index: number; readonly returnedAt: number; readonly by: string }>(REMEMBERED_MAX);
   #newest: Floor = { index: 0, by: '' };
 
   constructor(board: Scoreboard) {
@@ -69,6 +77,24 @@ export class V2Checks {
     this.#sessions.clear();
     this.#open.clear();
     this.#newest = { index: 0, by: '' };
+  }
+
+  save(blocks: SavedBlock[]): SavedV2Checks {
+    return {
+      open: [...this.#open.values()],
+      known: this.#known.save(blocks),
+      writers: this.#writers.save(blocks),
+      sessions: this.#sessions.save(blocks),
+      newest: this.#newest,
+    };
+  }
+
+  load(saved: SavedV2Checks, blocks: readonly SavedBlock[]): void {
+    for (const request of saved.open) this.#open.set(request.name, request);
+    this.#known.load(saved.known, blocks);
+    this.#writers.load(saved.writers, blocks);
+    this.#sessions.load(saved.sessions, blocks);
+    this.#newest = saved.newest;
   }
 
   /** Hears one event of a client's call. @param at virtual µs */
@@ -117,13 +143,13 @@ export class V2Checks {
         this.#report(request, at, `the member answered with index ${index} after ${before.index}`, before.by, text);
       return;
     }
-    rememberIn(this.#sessions, session, { index, returnedAt: at, by: text }, REMEMBERED_MAX);
+    this.#sessions.set(session, { index, returnedAt: at, by: text });
   }
 
   #takeWrite(request: OpenRequest, { key, value, modified, isDirectory }: Answer, at: number, text: string): void {
     const other = this.#writers.get(modified);
     if (other !== undefined) this.#report(request, at, `index ${modified} was given to another write too`, other, text);
-    rememberIn(this.#writers, modified, text, REMEMBERED_MAX);
+    this.#writers.set(modified, text);
     if (modified <= request.floor.index)
       this.#report(
         request,

@@ -5,15 +5,13 @@
  */
 
 import { isInRange } from '#mvcc/keys/byte-key.ts';
-import type { ClientChecks } from '#checker/live/answers.ts';
+import { present } from '#kernel/assert.ts';
+import { simTime } from '#kernel/brand.ts';
+import type { KnownChanges } from '#checker/live/known-changes.ts';
 import type { Watch, WatchAnswer, WatchedEvent } from '#checker/history/operations.ts';
 import { rangeText, versionText } from '#checker/history/text.ts';
-import { rememberIn } from '#checker/report/remember.ts';
 import type { Scoreboard } from '#checker/report/scoreboard.ts';
 import type { Property } from '#checker/report/violation.ts';
-
-/** Watchers that are remembered; the oldest are forgotten. */
-const WATCHES_MAX = 2000;
 
 interface Progress {
   readonly name: string;
@@ -27,21 +25,35 @@ interface Progress {
   bookmark: number;
 }
 
+/** The progress of each open watch, in the order in which the watches were passed to `save`. */
+export type SavedWatchChecks = readonly (Omit<Progress, 'lastKeys'> & { readonly lastKeys: readonly string[] })[];
+
 /** Mutable; one for each run. */
 export class WatchChecks {
   readonly #board: Scoreboard;
-  readonly #clients: ClientChecks;
   readonly #isOldRelease: boolean;
-  readonly #progress = new Map<Watch, Progress>();
+  readonly #progress = new WeakMap<Watch, Progress>();
 
   /** @param isOldRelease see WatchRules of promises/watch.ts */
-  constructor(board: Scoreboard, clients: ClientChecks, isOldRelease: boolean) {
+  constructor(board: Scoreboard, isOldRelease: boolean) {
     this.#board = board;
-    this.#clients = clients;
     this.#isOldRelease = isOldRelease;
   }
 
-  watched(watch: Watch, answer: WatchAnswer | undefined): void {
+  save(open: readonly Watch[]): SavedWatchChecks {
+    return open.map((watch) => {
+      const { name, last, lastKeys, isFragment, bookmark } = this.#of(watch);
+      return { name, last, lastKeys: [...lastKeys], isFragment, bookmark };
+    });
+  }
+
+  load(saved: SavedWatchChecks, open: readonly Watch[]): void {
+    for (const [i, { name, last, lastKeys, isFragment, bookmark }] of saved.entries())
+      this.#progress.set(present(open[i], 'a saved watch'), { name, last, lastKeys: new Set(lastKeys), isFragment, bookmark });
+  }
+
+  /** @param known the changes seen in the watch's cluster */
+  watched(watch: Watch, answer: WatchAnswer | undefined, known: KnownChanges): void {
     if (answer === undefined) return;
     const progress = this.#of(watch);
     const { at, revision, events, fragment } = answer;
@@ -52,7 +64,7 @@ export class WatchChecks {
     }
     if (!progress.isFragment && events[0]?.kv.mod === progress.last)
       this.#report('watch-atomic', progress, at, `revision ${progress.last} was split over two answers`);
-    for (const event of events) this.#checkEvent(watch, progress, event, at);
+    for (const event of events) this.#checkEvent(watch, progress, event, at, known);
     for (const property of ALWAYS) this.#board.checked(property, at);
     progress.isFragment = fragment;
   }
@@ -62,17 +74,17 @@ export class WatchChecks {
     if (known !== undefined) return known;
     const name = `${watch.client}#${watch.call} watch ${watch.id} of ${rangeText(watch.range)} from ${watch.startRevision}`;
     const fresh: Progress = { name, last: 0, lastKeys: new Set(), isFragment: false, bookmark: 0 };
-    rememberIn(this.#progress, watch, fresh, WATCHES_MAX);
+    this.#progress.set(watch, fresh);
     return fresh;
   }
 
   #report(property: Property, { name }: Progress, at: number, detail: string, ...events: readonly string[]): void {
-    this.#clients.report(property, at, [name], detail, events);
+    this.#board.violated({ property, members: [name], index: 0, at: simTime(at), detail, events });
   }
 
-  #checkEvent(watch: Watch, progress: Progress, event: WatchedEvent, at: number): void {
+  #checkEvent(watch: Watch, progress: Progress, event: WatchedEvent, at: number, known: KnownChanges): void {
     const { kv, type } = event;
-    const text = `${type} ${JSON.stringify(kv.key)} of revision ${kv.mod}`;
+    const text = eventText(type, kv);
     if (!isInRange(kv.key, watch.range)) this.#report('watch-filter', progress, at, `${text} lies outside of its range`);
     if (type === 'put' ? watch.noPut : watch.noDelete) this.#report('watch-filter', progress, at, `${text} was filtered out`);
     if (kv.mod < progress.last) this.#report('watch-ordered', progress, at, `${text} came after revision ${progress.last}`);
@@ -81,7 +93,7 @@ export class WatchChecks {
       this.#report('watch-resumable', progress, at, `${text} lies before its start`);
     if (kv.mod <= progress.bookmark)
       this.#report('watch-bookmarkable', progress, at, `${text} came after a notice of revision ${progress.bookmark}`);
-    this.#checkContent(watch, progress, event, at, text);
+    this.#checkContent(watch, progress, event, at, known);
     if (kv.mod > progress.last) {
       progress.last = kv.mod;
       progress.lastKeys.clear();
@@ -89,8 +101,8 @@ export class WatchChecks {
     progress.lastKeys.add(kv.key);
   }
 
-  #checkContent(watch: Watch, progress: Progress, { kv, type, previous }: WatchedEvent, at: number, text: string): void {
-    const { known } = this.#clients;
+  #checkContent(watch: Watch, progress: Progress, { kv, type, previous }: WatchedEvent, at: number, known: KnownChanges): void {
+    const text = eventText(type, kv);
     const before = known.lastAt(kv.key, kv.mod - 1);
     // Of one key a watch tells each change: one that somebody knows of, after the last that was told, and that has not
     // come, is missing.
@@ -115,6 +127,8 @@ export class WatchChecks {
     if (other !== undefined) this.#report('watch-reliable', progress, at, `${text} is told otherwise than it was seen before`, other.by);
   }
 }
+
+const eventText = (type: WatchedEvent['type'], kv: WatchedEvent['kv']): string => `${type} ${JSON.stringify(kv.key)} of revision ${kv.mod}`;
 
 const ALWAYS = [
   'watch-filter',

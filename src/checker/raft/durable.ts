@@ -15,6 +15,10 @@ export interface Save {
   readonly commit: number;
 }
 
+export interface SavedDurable extends Pick<Durable, 'term' | 'vote' | 'commit' | 'to' | 'isKnown'> {
+  readonly pending: readonly Save[];
+}
+
 /** Mutable; one for each process of a member. Unknown until something of it is heard. */
 export class Durable {
   term = 0;
@@ -25,6 +29,19 @@ export class Durable {
   to = 0;
   isKnown = false;
   #pending: Save[] = [];
+
+  save(): SavedDurable {
+    const { term, vote, commit, to, isKnown } = this;
+    return { term, vote, commit, to, isKnown, pending: this.#pending };
+  }
+
+  static load({ term, vote, commit, to, isKnown, pending }: SavedDurable): Durable {
+    const durable = new Durable();
+    durable.found(term, vote, commit, to);
+    durable.isKnown = isKnown;
+    durable.#pending = [...pending];
+    return durable;
+  }
 
   /** What a process began with. */
   found(term: number, vote: NodeId | undefined, commit: number, to: number): void {

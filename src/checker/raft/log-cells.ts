@@ -4,7 +4,7 @@
  */
 
 import { simTime } from '#kernel/brand.ts';
-import { rememberIn } from '#checker/report/remember.ts';
+import { BoundedMap, type SavedBlock, type SavedMap } from '#checker/report/bounded-map.ts';
 import type { Scoreboard } from '#checker/report/scoreboard.ts';
 
 /** Entries that are remembered; the oldest are forgotten. */
@@ -27,10 +27,18 @@ interface Known {
 /** Mutable; one for each run. */
 export class LogCells {
   readonly #board: Scoreboard;
-  readonly #known = new Map<string, Known>();
+  readonly #known = new BoundedMap<string, Known>(ENTRIES_MAX);
 
   constructor(board: Scoreboard) {
     this.#board = board;
+  }
+
+  save(blocks: SavedBlock[]): SavedMap {
+    return this.#known.save(blocks);
+  }
+
+  load(saved: SavedMap, blocks: readonly SavedBlock[]): void {
+    this.#known.load(saved, blocks);
   }
 
   /** Takes in cells of one log, ascending without holes. */
@@ -43,7 +51,7 @@ export class LogCells {
       const before = cells[i - 1]?.term ?? 0;
       const known = this.#known.get(key);
       if (known === undefined || (known.before === 0 && before !== 0 && known.text === text))
-        rememberIn(this.#known, key, { text, before, by: name }, ENTRIES_MAX);
+        this.#known.set(key, { text, before, by: name });
       else if (known.text !== text || (before !== 0 && known.before !== 0 && known.before !== before))
         this.#board.violated({
           property: 'log-matching',

@@ -10,7 +10,8 @@ import type { MemberStatus } from '#etcd/contract/step.ts';
 import { NO_NODE, simTime, type NodeId } from '#kernel/brand.ts';
 import { fromLatin1, type Bytes } from '#kernel/bytes.ts';
 import { Reader } from '#kernel/codec.ts';
-import { Durable } from '#checker/raft/durable.ts';
+import { Durable, type SavedDurable } from '#checker/raft/durable.ts';
+import { BoundedMap, type SavedBlock, type SavedMap } from '#checker/report/bounded-map.ts';
 import { rememberIn } from '#checker/report/remember.ts';
 import type { Scoreboard } from '#checker/report/scoreboard.ts';
 import { APPEND_ANSWER, BY_QUORUM, KINDS, RAFT, VOTE_ANSWER } from '#checker/raft/trace-kinds.ts';
@@ -30,11 +31,13 @@ export interface TracedMember {
   readonly cluster: string;
 }
 
+type Status = Pick<MemberStatus, 'id' | 'term' | 'vote' | 'commit' | 'applied' | 'lastIndex'>;
+
 interface Member {
   readonly folder: string;
   readonly restores: number;
   durable: Durable;
-  status: MemberStatus | undefined;
+  status: Status | undefined;
   /** Of the process that is looked at; a `recovered` event came before its start. */
   recovered: boolean;
   /** Term in which it leads, 0 if it does not. */
@@ -42,10 +45,16 @@ interface Member {
 }
 
 interface Cluster {
-  readonly leaders: Map<number, string>;
-  readonly applied: Map<number, { readonly digest: number; readonly term: number; readonly by: string }>;
+  readonly leaders: BoundedMap<number, string>;
+  readonly applied: BoundedMap<number, readonly [digest: number, term: number, by: string]>;
   /** The newest entry that is known to be applied somewhere. */
   newest: { readonly index: number; readonly term: number; readonly by: string };
+}
+
+export interface SavedTraceChecks {
+  readonly at: number;
+  readonly members: readonly (readonly [number, Omit<Member, 'durable'>, SavedDurable])[];
+  readonly clusters: readonly (readonly [id: string, leaders: SavedMap, applied: SavedMap, newest: Cluster['newest']])[];
 }
 
 /** Mutable; one for each run. */
@@ -61,6 +70,31 @@ export class TraceChecks {
   constructor(board: Scoreboard, who: (actor: number) => TracedMember) {
     this.#board = board;
     this.#who = who;
+  }
+
+  /** Returns the state for a checkpoint, without {@link reachedAt}, which no live check uses. */
+  save(blocks: SavedBlock[]): SavedTraceChecks {
+    return {
+      at: this.#at,
+      members: [...this.#members].map(([actor, { durable, status, ...member }]) => [
+        actor,
+        { status: status && statusOf(status), ...member },
+        durable.save(),
+      ]),
+      clusters: [...this.#clusters].map(([id, { leaders, applied, newest }]) => [id, leaders.save(blocks), applied.save(blocks), newest]),
+    };
+  }
+
+  load(saved: SavedTraceChecks, blocks: readonly SavedBlock[]): void {
+    this.#at = saved.at;
+    for (const [actor, { folder, restores, status, recovered, leads }, durable] of saved.members)
+      this.#members.set(actor, { folder, restores, durable: Durable.load(durable), status, recovered, leads });
+    for (const [id, leaders, applied, newest] of saved.clusters) {
+      const cluster = this.#cluster({ cluster: id });
+      cluster.leaders.load(leaders, blocks);
+      cluster.applied.load(applied, blocks);
+      cluster.newest = newest;
+    }
   }
 
   /** Reads what a member wrote into the trace in one step. @param at virtual µs */
@@ -121,7 +155,7 @@ export class TraceChecks {
     this.#board.violated({ property, at: simTime(this.#at), members, index, detail, events });
   }
 
-  #checkMonotone({ name }: TracedMember, before: MemberStatus, now: MemberStatus): void {
+  #checkMonotone({ name }: TracedMember, before: Status, now: Status): void {
     if (now.term < before.term) this.#report('monotone-term', [name], 0, `term fell from ${before.term} to ${now.term}`);
     if (now.commit < before.commit)
       this.#report('monotone-commit', [name], now.commit, `commit index fell from ${before.commit} to ${now.commit}`);
@@ -136,10 +170,14 @@ export class TraceChecks {
       );
   }
 
-  #cluster({ cluster }: TracedMember): Cluster {
+  #cluster({ cluster }: Pick<TracedMember, 'cluster'>): Cluster {
     const known = this.#clusters.get(cluster);
     if (known !== undefined) return known;
-    const fresh: Cluster = { leaders: new Map(), applied: new Map(), newest: { index: 0, term: 0, by: '' } };
+    const fresh: Cluster = {
+      leaders: new BoundedMap(REMEMBERED_MAX),
+      applied: new BoundedMap(REMEMBERED_MAX),
+      newest: { index: 0, term: 0, by: '' },
+    };
     this.#clusters.set(cluster, fresh);
     return fresh;
   }
@@ -234,7 +272,7 @@ export class TraceChecks {
     const { leaders, newest } = this.#cluster(who);
     this.#board.checked('election-safety', this.#at);
     const other = leaders.get(term);
-    if (other === undefined) rememberIn(leaders, term, who.name, REMEMBERED_MAX);
+    if (other === undefined) leaders.set(term, who.name);
     else if (other !== who.name)
       this.#report('election-safety', [other, who.name], 0, `both led in term ${term}`, [
         `${other} became leader of term ${term}`,
@@ -325,20 +363,25 @@ export class TraceChecks {
     this.#board.checked('state-machine-safety', this.#at);
     const known = cluster.applied.get(index);
     if (known === undefined) {
-      rememberIn(cluster.applied, index, { digest, term, by: who.name }, REMEMBERED_MAX);
+      cluster.applied.set(index, [digest, term, who.name]);
       if (index > cluster.newest.index) cluster.newest = { index, term, by: who.name };
-    } else if (known.digest !== digest)
+      return;
+    }
+    const [firstDigest, firstTerm, by] = known;
+    if (firstDigest !== digest)
       this.#report(
         'state-machine-safety',
-        [known.by, who.name],
+        [by, who.name],
         index,
-        known.term === term
+        firstTerm === term
           ? 'they applied the same entry with another outcome'
-          : `one applied an entry of term ${known.term}, the other of term ${term}`,
-        [`${known.by} applied it first`, `${who.name} applied something else`],
+          : `one applied an entry of term ${firstTerm}, the other of term ${term}`,
+        [`${by} applied it first`, `${who.name} applied something else`],
       );
   }
 }
+
+const statusOf = ({ id, term, vote, commit, applied, lastIndex }: Status): Status => ({ id, term, vote, commit, applied, lastIndex });
 
 const newMember = ({ folder, restores }: TracedMember): Member => ({
   folder,

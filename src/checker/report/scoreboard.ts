@@ -54,9 +54,9 @@ export class Scoreboard {
     return this.#fresh.splice(0);
   }
 
-  /** To be kept with a checkpoint. */
+  /** Returns a copy for a checkpoint, which may be encoded after more checks have been counted. */
   save(): Plain {
-    return [...this.#standings] as unknown as Plain; // made of plain values only
+    return [...this.#standings].map(([property, standing]) => [property, { ...standing }]) as unknown as Plain; // made of plain values only
   }
 
   /** What {@link save} gave; anything else is left alone. */

@@ -35,14 +35,6 @@ export function explainer(session: Session): Explainer {
         return run && replayedRun(asked, at, { q, run, past: travel.past, head: travel.whole.headOf(run) });
       });
     },
-    operations: (query) =>
-      session.ask(() => {
-        const { run: present, shown } = session;
-        // A replay knows only what came after its checkpoint; the present run has mostly seen more of that past.
-        const knowsMore = present && shown && present.played >= shown.played && present.operations.since < shown.operations.since;
-        const run = knowsMore === true ? present : shown;
-        const name = (actor: number): string => run?.world.core.slots[actor - 1]?.name ?? `${actor}`;
-        return run?.operations.operations(query, name) ?? { since: 0, operations: [] };
-      }),
+    operations: (query) => session.ask(() => session.shown?.safety.operations.operations(query) ?? { since: 0, operations: [] }),
   };
 }

@@ -1,13 +1,12 @@
-/** The newest operations of clients, for the page's picture of them: bounded, the oldest fall away. */
+/** The newest client requests, for the Safety panel. Checkpoints carry them. */
 
 import { operationName, type Operation, type Request } from '#checker/history/operations.ts';
 import { requestText } from '#checker/history/text.ts';
+import { rememberIn } from '#checker/report/remember.ts';
 import { keyToBytes } from '#mvcc/keys/byte-key.ts';
 import { showLine } from '#view/data/byte-text.ts';
-import type { ClientOperation, Operations, OperationsQuery } from '#view/why/operations.ts';
+import { OPERATIONS_MAX, type ClientOperation, type Operations, type OperationsQuery } from '#view/why/operations.ts';
 
-/** Finished operations that are remembered. */
-const OPERATIONS_MAX = 5000;
 /** Longer texts are cut. */
 const TEXT_MAX = 80;
 /** The same of keys. */
@@ -15,55 +14,54 @@ const KEY_CHARS_MAX = 2000;
 
 type Opened = Omit<Operation, 'outcome' | 'returnedAt'>;
 
+/** An operation is formatted only when it is shown or saved. Under load, most are dropped before that. */
+type Entry = ClientOperation | { readonly member: string | undefined; readonly raw: Opened & Partial<Operation> };
+
 /** Mutable; one for each run. */
 export class OperationLog {
-  readonly #open = new Map<string, Opened>();
-  readonly #closed: Operation[] = [];
-  /** When it began to hear. */
-  #since: number;
+  /** By operation name, in the order in which they were sent. */
+  readonly #entries = new Map<string, Entry>();
+  readonly #since: number;
 
-  constructor(since: number) {
+  constructor({ since, operations }: Operations) {
     this.#since = since;
+    for (const operation of operations) this.#entries.set(operationName(operation), operation);
   }
 
-  opened(operation: Opened): void {
-    this.#open.set(operationName(operation), operation);
+  /** @param member the name of the member that it was sent to, if any */
+  opened(raw: Opened, member: string | undefined): void {
+    rememberIn(this.#entries, operationName(raw), { member, raw }, OPERATIONS_MAX);
   }
 
-  closed(operation: Operation): void {
-    this.#open.delete(operationName(operation));
-    this.#closed.push(operation);
-    if (this.#closed.length <= OPERATIONS_MAX * 1.2) return;
-    const gone = this.#closed.splice(0, this.#closed.length - OPERATIONS_MAX);
-    for (const { returnedAt, invokedAt } of gone) this.#since = Math.max(this.#since, returnedAt === Infinity ? invokedAt : returnedAt);
+  closed(raw: Operation): void {
+    const name = operationName(raw);
+    const entry = this.#entries.get(name);
+    if (entry !== undefined) this.#entries.set(name, { member: entry.member, raw });
   }
 
-  /** Nothing that ended before this is known. */
-  get since(): number {
-    return this.#since;
-  }
-
-  /** Those that overlap a stretch of time, as they stood at its end, oldest first. @param memberName by number */
-  operations({ from, to }: OperationsQuery, memberName: (actor: number) => string): Operations {
-    const isIn = ({ invokedAt, returnedAt }: Pick<Operation, 'invokedAt' | 'returnedAt'>): boolean => invokedAt <= to && returnedAt >= from;
-    const closed = this.#closed.filter(isIn).map((operation) => {
-      const { outcome: _outcome, returnedAt, ...opened } = operation;
-      return viewOf(returnedAt > to && returnedAt !== Infinity ? opened : operation, memberName);
+  save(): Operations {
+    const operations = [...this.#entries].map(([name, entry]) => {
+      const view = 'raw' in entry ? viewOf(entry.raw, entry.member) : entry;
+      this.#entries.set(name, view);
+      return view;
     });
-    const open = [...this.#open.values()]
-      .filter((operation) => isIn({ ...operation, returnedAt: Infinity }))
-      .map((operation) => viewOf(operation, memberName));
-    return { since: this.#since, operations: [...closed, ...open].sort((a, b) => a.invokedAt - b.invokedAt) };
+    return { since: this.#since, operations };
+  }
+
+  /** Returns the operations that overlap a time range, oldest first. */
+  operations({ from, to }: OperationsQuery): Operations {
+    const { since, operations } = this.save();
+    return { since, operations: operations.filter(({ invokedAt, returnedAt = Infinity }) => invokedAt <= to && returnedAt >= from) };
   }
 }
 
-function viewOf(operation: Opened & Partial<Operation>, memberName: (actor: number) => string): ClientOperation {
-  const { client, call, member, request, invokedAt, returnedAt = Infinity, outcome } = operation;
+function viewOf(operation: Opened & Partial<Operation>, member: string | undefined): ClientOperation {
+  const { client, call, request, invokedAt, returnedAt = Infinity, outcome } = operation;
   const text = requestText(request);
   return {
     client,
     call,
-    member: member === 0 ? undefined : memberName(member),
+    member,
     invokedAt,
     returnedAt: returnedAt === Infinity ? undefined : returnedAt,
     outcome: outcome?.type ?? 'open',

@@ -12,12 +12,12 @@ import type { MemberDetail } from '#host/frame/member-detail.ts';
 import { MemberDetails } from '#host/run/member-details.ts';
 import type { Members } from '#host/workers/members.ts';
 import type { RunStore } from '#host/run/store.ts';
-import { OperationLog } from '#host/feed/operations.ts';
 import { RunFlights } from '#host/frame/run-flights.ts';
-import { SafetyWatch } from '#host/run/safety-watch.ts';
+import { SafetyWatch, type LogRead, type SavedSafety } from '#host/run/safety-watch.ts';
 import { TraceWindow } from '#host/why/trace-window.ts';
 import { TapeBuilder, type TapeState } from '#host/feed/tape.ts';
 import { nextProcessNumber, Terminals, type NextRun, type Shell } from '#host/terminal/terminals.ts';
+import type { Violation } from '#checker/report/violation.ts';
 import type { ProgramRegistry } from '#ctl/program.ts';
 import type { Inspection } from '#etcd/contract/step.ts';
 import type { BreakAction } from '#ctl/world-command.ts';
@@ -32,7 +32,7 @@ import { World } from '#sim/world/world.ts';
 import type { FeedItem } from '#view/feed.ts';
 
 /** What a reload brings back besides the members. */
-export interface Resumed {
+export interface Resumed extends SavedSafety {
   readonly world: Bytes;
   readonly played: number;
   readonly now: number;
@@ -43,10 +43,8 @@ export interface Resumed {
   readonly feed: readonly FeedItem[];
   /** What was known of the members that do not run. */
   readonly details: readonly (readonly [actor: number, detail: MemberDetail])[];
-  /** What was found so far (scoreboard.ts). */
-  readonly safety: Plain;
-  /** The trace between what the tape knows and the present, in blocks. */
-  readonly trace: readonly Bytes[];
+  /** The trace blocks between the checkpoint and the present, and the violations found in them, in order. */
+  readonly trace: readonly (Bytes | Violation)[];
 }
 
 /** Facts of the feed that a checkpoint keeps. */
@@ -103,8 +101,6 @@ export class LiveRun {
   #left: readonly TimedCommand[] | undefined;
   readonly #recent: FeedItem[];
   readonly safety: SafetyWatch;
-  readonly operations: OperationLog;
-  readonly #violations = new Set<string>();
   #actors: readonly number[] = [];
   /** How many commands of the world have been accounted for. */
   #notedCommands: number;
@@ -135,12 +131,7 @@ export class LiveRun {
     this.feed.knowLeaders(this.tape.leaders);
     this.flights = new RunFlights(this);
     this.#details = new MemberDetails(this);
-    this.operations = new OperationLog(resumed?.now ?? 0);
-    this.safety = new SafetyWatch(() => this.world, spec.options.profile, resumed?.safety, {
-      opened: (operation) => this.operations.opened(operation),
-      closed: (operation) => this.operations.closed(operation),
-      watched: () => undefined,
-    });
+    this.safety = new SafetyWatch(() => this.world, spec.options.profile, resumed);
     const starts = spec.commands.flatMap(({ command }) => (command.type === 'start' ? [command.process] : []));
     this.terminals = new Terminals(
       {
@@ -183,7 +174,10 @@ export class LiveRun {
 
   #resume(resumed: Resumed): void {
     this.#details.resume(resumed.details);
-    for (const block of resumed.trace) this.#block(block);
+    for (const each of resumed.trace) {
+      if (each instanceof Uint8Array) this.#block(each);
+      else this.#violated(each);
+    }
     if (resumed.now > this.world.now) this.world.advanceTo(simTime(resumed.now));
     for (const client of this.world.core.clients.values()) for (const process of client.processes.keys()) this.terminals.adopt(process);
   }
@@ -208,9 +202,9 @@ export class LiveRun {
     return this.#actors;
   }
 
-  /** Properties that were found violated since the run was opened. */
+  /** Properties that were found violated since the run began. */
   get violations(): readonly string[] {
-    return [...this.#violations];
+    return this.safety.violated;
   }
 
   /** The last instant that was played, -1 before the first. */
@@ -247,7 +241,13 @@ export class LiveRun {
     this.#onPlayed?.(this, before);
     this.playhead = Math.max(this.playhead, next);
     this.#actors = work.map(({ actor }) => actor);
-    this.#watch(this.#actors);
+    this.safety.look(
+      next,
+      this.#actors.flatMap((actor) => this.world.core.slots[actor - 1] ?? []),
+    );
+    const logs = this.safety.logsDue(next);
+    if (logs.length > 0) await this.#checkLogs(logs);
+    for (const violation of this.safety.take()) this.#violated(violation);
     if (this.terminals.busy) {
       await this.terminals.pump(1);
     }
@@ -283,15 +283,15 @@ export class LiveRun {
     }
   }
 
-  #watch(actors: readonly number[]): void {
-    this.safety.look(
-      this.#played,
-      actors.flatMap((actor) => this.world.core.slots[actor - 1] ?? []),
-    );
-    for (const { property, detail } of this.safety.take()) {
-      this.#violations.add(property);
-      this.tape.add(this.feed.note(this.#played, { type: 'violated', property, detail }));
-    }
+  async #checkLogs(logs: readonly LogRead[]): Promise<void> {
+    const answers = await Promise.all(logs.map(({ actor, question }) => this.ask(actor, question)));
+    for (const [i, { check }] of logs.entries()) check(answers[i]);
+  }
+
+  #violated({ at, property, detail }: Violation): void {
+    const item = this.feed.note(at, { type: 'violated', property, detail });
+    this.tape.add(item);
+    this.#recent.push(item);
   }
 
   /** Stores the commands that were accepted; gives how many. A branch that they begin is told. */
@@ -326,7 +326,7 @@ export class LiveRun {
     const details = [...this.details].filter(([actor]) => silent.includes(actor)) as unknown as Plain; // as above
     return {
       checkpoint: { world: this.world.save(), members },
-      view: { feedSeq: this.feed.seq, tape, feed, details, safety: this.safety.save() },
+      view: { feedSeq: this.feed.seq, tape, feed, details, ...this.safety.save() },
     };
   }
 }

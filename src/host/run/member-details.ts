@@ -5,7 +5,6 @@
 
 import { askDetail } from '#host/frame/ask-detail.ts';
 import type { ReadableRun } from '#host/frame/readable-run.ts';
-import type { SafetyWatch } from '#host/run/safety-watch.ts';
 import type { MemberDetail } from '#host/frame/member-detail.ts';
 import type { Slot } from '#sim/state/slot.ts';
 import type { MemberWork } from '#sim/state/node-host.ts';
@@ -13,8 +12,6 @@ import type { MemberWork } from '#sim/state/node-host.ts';
 /** What it needs of the run that it belongs to (live-run.ts). */
 interface Run extends ReadableRun {
   readonly feed: { readonly seq: number };
-  readonly safety: SafetyWatch;
-  readonly played: number;
 }
 
 /** Mutable; one for each run. */
@@ -62,12 +59,8 @@ export class MemberDetails {
   }
 
   async #ask(actor: number): Promise<void> {
-    const { world, actorNames, safety, played } = this.#run;
-    const detail = await askDetail(this.#run, actor, actorNames);
-    if (detail === undefined) return;
-    this.#known.set(actor, detail);
-    const slot = world.core.slots[actor - 1];
-    if (slot !== undefined) safety.lookAtLog(played, slot.name, slot.cluster?.id ?? '', detail.cells);
+    const detail = await askDetail(this.#run, actor, this.#run.actorNames);
+    if (detail !== undefined) this.#known.set(actor, detail);
   }
 }
 

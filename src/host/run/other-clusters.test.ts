@@ -49,3 +49,16 @@ it('a second cluster breaks none either, and its leader is no stale one', async 
   expect.soft(broken(page)).toEqual([]);
   expect(page.frame.headline).toMatchObject({ type: 'leader', stale: [] });
 });
+
+it('checks the clients of a second cluster', async () => {
+  const [client, peer] = ['http://127.0.0.1:3379', 'http://127.0.0.1:3380'];
+  const start = `etcd --name copy --listen-client-urls ${client} --advertise-client-urls ${client} --listen-peer-urls ${peer} --initial-advertise-peer-urls ${peer} --initial-cluster copy=${peer} 2> copy.log &`;
+  const put = `etcdctl --endpoints ${client} put a`;
+  const page = await after(start, `sleep 3; ${put} 1; ${put} 2`);
+  expect(broken(page)).toEqual([]);
+  // The second cluster loses both acknowledged writes.
+  for (const line of ['play kill copy; play wipe copy; play restart copy', `sleep 3; ${put} 3`]) await page.run(line, 60 * SECOND);
+  expect(broken(page)).toEqual(expect.arrayContaining(['linearizability', 'one-revision']));
+  const { operations } = await page.conductor.operations({ from: 0, to: Infinity });
+  expect(operations.map(({ member, value }) => `${member} ${value}`)).toEqual(['copy 1', 'copy 2', 'copy 3']);
+});

@@ -6,6 +6,8 @@
 import type { Bytes } from '#kernel/bytes.ts';
 import { simTime } from '#kernel/brand.ts';
 import type { Resumed } from '#host/run/live-run.ts';
+import { SafetyWatch, type SavedSafety } from '#host/run/safety-watch.ts';
+import type { Violation } from '#checker/report/violation.ts';
 import type { StoredRun, TakeOver } from '#host/run/stored-run.ts';
 import type { TapeState } from '#host/feed/tape.ts';
 import type { ProgramRegistry } from '#ctl/program.ts';
@@ -27,15 +29,26 @@ export interface Replayed {
 /** Replays a stored run of which at least one instant was played. @throws DecodeError if a checkpoint does not fit */
 export function replayStored(run: StoredRun, programs: ProgramRegistry, kind: MemberKind<MemberMachine, MemoryDisk>): Replayed {
   const host = new InProcessHost(kind);
-  const trace: Bytes[] = [];
-  const setup = { spec: run.spec, programs, sink: { block: (bytes: Bytes) => void trace.push(bytes) } };
-  const { checkpoint, present } = run;
+  const { spec, checkpoint, present } = run;
+  const view = viewOf(checkpoint?.view);
+  const trace: (Bytes | Violation)[] = [];
+  let started: World | undefined = undefined;
+  const safety = new SafetyWatch(() => started, spec.options.profile, checkpoint && { ...view, played: checkpoint.at });
+  const setup = { spec, programs, sink: { block: (bytes: Bytes) => void trace.push(bytes) }, listener: safety.listener };
   const world = checkpoint === undefined ? World.begin(setup) : restoreCheckpoint(setup, checkpoint.checkpoint, host);
+  started = world;
   // A checkpoint of an instant that was looked at stands between the last instant that was played and the next.
-  playUntil(world, host, simTime(Math.max(world.now, present.played)));
+  playUntil(world, host, simTime(Math.max(world.now, present.played)), ({ work }) => {
+    safety.look(
+      world.played,
+      work.flatMap(({ actor }) => world.core.slots[actor - 1] ?? []),
+    );
+    for (const { actor, question, check } of safety.logsDue(world.played)) check(host.inspect(actor, question));
+    trace.push(...safety.take());
+  });
   const { world: bytes, members } = takeCheckpoint(world, host);
   return {
-    resumed: { world: bytes, played: present.played, now: present.now, paused: present.paused, trace, ...viewOf(checkpoint?.view) },
+    resumed: { world: bytes, played: present.played, now: present.now, paused: present.paused, trace, ...view, ...safety.save() },
     members,
   };
 }
@@ -64,8 +77,8 @@ export function replayOlder(
 }
 
 /** What the page remembers; a damaged one costs the tape, not the run. */
-export function viewOf(view: Plain): Pick<Resumed, 'feedSeq' | 'tape' | 'feed' | 'details' | 'safety'> {
-  const empty = { feedSeq: 0, tape: { marks: [], bands: [] }, feed: [], details: [], safety: undefined };
+export function viewOf(view: Plain): Pick<Resumed, 'feedSeq' | 'tape' | 'feed' | 'details' | keyof SavedSafety> {
+  const empty = { feedSeq: 0, tape: { marks: [], bands: [] }, feed: [], details: [], safety: undefined, safetyMemory: undefined };
   if (typeof view !== 'object' || view === null || Array.isArray(view) || view instanceof Uint8Array) return empty;
   const parts = view as {
     readonly feedSeq?: Plain;
@@ -73,10 +86,11 @@ export function viewOf(view: Plain): Pick<Resumed, 'feedSeq' | 'tape' | 'feed' |
     readonly feed?: Plain;
     readonly details?: Plain;
     readonly safety?: Plain;
+    readonly safetyMemory?: Plain;
   }; // an object, as was just seen
   const { feedSeq, tape } = parts;
   if (typeof feedSeq !== 'number' || typeof tape !== 'object' || tape === null || !('marks' in tape) || !('bands' in tape)) return empty;
   const feed: readonly FeedItem[] = Array.isArray(parts.feed) ? parts.feed : []; // this, the tape and the details were written by LiveRun.checkpoint, behind a CRC
   const details: Resumed['details'] = Array.isArray(parts.details) ? parts.details : []; // as above
-  return { feedSeq, tape: tape as unknown as TapeState, feed, details, safety: parts.safety }; // as above
+  return { feedSeq, tape: tape as unknown as TapeState, feed, details, safety: parts.safety, safetyMemory: parts.safetyMemory }; // as above
 }

@@ -34,7 +34,8 @@ function slots(...statuses: readonly Partial<MemberStatus>[]): Slot[] {
   });
 }
 
-const newWatch = (saved?: ReturnType<SafetyWatch['save']>): SafetyWatch => new SafetyWatch(() => undefined, '3.5', saved);
+const newWatch = (saved?: ReturnType<SafetyWatch['save']>): SafetyWatch =>
+  new SafetyWatch(() => undefined, '3.5', saved && { ...saved, played: 0 });
 
 it('says of each property how it stands, since when, and what was found first, also after a reload', () => {
   const watch = newWatch();

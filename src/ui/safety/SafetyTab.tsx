@@ -5,6 +5,7 @@
 
 import { useMemo, type JSX } from 'react';
 import { SAFETY_GROUPS, type SafetyGroup, type SafetyView } from '#view/safety.ts';
+import { OPERATIONS_MAX } from '#view/why/operations.ts';
 import { OperationsDrawing } from '#viz/requests/OperationsDrawing.tsx';
 import { operationsScene } from '#viz/requests/operations-scene.ts';
 import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
@@ -18,8 +19,7 @@ import { TableHead } from '#ui/TableHead.tsx';
 
 const GROUPS: readonly SafetyGroup[] = ['raft', 'clients', 'watch', 'stores'];
 const MARKS = { holds: '✓', violated: '✕', unchecked: '·' } as const;
-/** Operations in the picture, the newest; and virtual time that it reaches back, µs. */
-const SHOWN_MAX = 40;
+/** How far back the request history reaches, virtual µs. */
 const REACH = 60_000_000;
 
 function Property({ view }: { readonly view: SafetyView }): JSX.Element {
@@ -28,6 +28,8 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
   const { seek } = useActions();
   const { name, meaning, source } = words.property(view.property);
   const { violation } = view;
+  // Comparing whole stores is too expensive for the page.
+  const state = view.group === 'stores' && view.state === 'unchecked' ? words.commandLineOnly : words.states[view.state];
   return (
     <li className={`property property-${view.state}`}>
       <span className="property-mark" aria-hidden>
@@ -36,9 +38,7 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
       <div>
         <p className="property-name">
           <strong>{name}</strong>{' '}
-          <span className="quiet">
-            {clauses([words.states[view.state], ...(view.state === 'holds' ? [words.times(view.checks)] : [])])}
-          </span>
+          <span className="quiet">{clauses([state, ...(view.state === 'holds' ? [words.times(view.checks)] : [])])}</span>
         </p>
         <p className="property-meaning">
           {meaning} <small>{source}</small>
@@ -82,7 +82,7 @@ function History(): JSX.Element {
   const [ref, size] = useSize<HTMLDivElement>();
   const now = useView((state) => state.frame?.now ?? 0);
   const known = useAnswer('operations', () => explainer.operations({ from: Math.max(0, now - REACH), to: now }));
-  const operations = useMemo(() => (known?.operations ?? []).slice(-SHOWN_MAX), [known]);
+  const operations = useMemo(() => known?.operations ?? [], [known]);
   const end = Math.max(1, ...operations.map(({ invokedAt, returnedAt }) => returnedAt ?? Math.max(invokedAt + 1, now)));
   const scene = useMemo(() => operationsScene(operations, end, Math.max(280, size.width)), [operations, end, size.width]);
   return (
@@ -108,8 +108,10 @@ function History(): JSX.Element {
               </tbody>
             </table>
           </div>
+          <p className="quiet">{inspect.historyLimit(OPERATIONS_MAX, REACH / 1_000_000)}</p>
         </>
       )}
+      {known !== undefined && known.since > 0 && <p className="quiet">{inspect.recordedSince(known.since)}</p>}
     </section>
   );
 }
@@ -154,6 +156,7 @@ export function SafetyTab(): JSX.Element {
           </details>
         );
       })}
+      <p className="quiet">{words.scope}</p>
       {broken.length === 0 && (
         <p className="quiet">
           {words.breakHint}{' '}

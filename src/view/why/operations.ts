@@ -1,5 +1,8 @@
 /** What clients asked and heard, as plain data for a picture of overlapping operations. Times in virtual µs. */
 
+/** The number of most recent requests that a run remembers. */
+export const OPERATIONS_MAX = 40;
+
 /** One request of a client, as an interval. */
 export interface ClientOperation {
   readonly client: string;
@@ -38,7 +41,7 @@ export interface OperationsQuery {
 }
 
 export interface Operations {
-  /** Nothing that ended before this is known. */
+  /** When recording began. It is 0 unless the run continues from a checkpoint that carries no requests. */
   readonly since: number;
   /** In the order of their beginning. */
   readonly operations: readonly ClientOperation[];

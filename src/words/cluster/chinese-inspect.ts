@@ -134,6 +134,10 @@ export const chineseInspect: InspectWords = {
     shows: '依据',
     history: '客户端的请求与生效时刻',
     explained: '| 生效时刻，按修订版本排序 · 右端开口：是否生效未知',
+    historyLimit: (count, seconds) => `最多显示最近 ${seconds} s 内的 ${count} 个请求。`,
+    recordedSince: (since) => `这次运行由较早的版本保存。${instantText(since)} s 之前的请求不会显示，之后的结果也不会与它们比较。`,
+    commandLineOnly: '仅在命令行中检查',
+    scope: '检查覆盖这次运行中的所有集群。每个结果都与近期的历史比较：大约是最近 5,000 个日志条目和写入。',
     noHistory: (since) => `${since > 0 ? `${instantText(since)} s 以来` : '还'}没有客户端请求。发送一个请求，就会出现在这里。`,
     operation: ({ text, outcome, revision, member }) =>
       `${text}${member === undefined ? '' : `（${member}）`}：${{ open: '尚无响应', ok: revision > 0 ? `修订版本 ${revision}` : '完成', failed: '失败', unknown: '是否生效未知' }[outcome]}`,

@@ -162,6 +162,12 @@ export const englishInspect = {
     shows: 'The evidence',
     history: 'What clients asked for, and when it took effect',
     explained: '| when it took effect, in revision order · open on the right: outcome unknown',
+    historyLimit: (count: number, seconds: number): string => `Shows up to ${count} requests from the last ${seconds} s.`,
+    recordedSince: (since: number): string =>
+      `This run was saved by an earlier version. Requests before ${instantText(since)} s are not shown, and later results are not compared with them.`,
+    commandLineOnly: 'checked only on the command line',
+    scope:
+      'The checks cover every cluster in this run. They compare each result with recent history: about the last 5,000 log entries and writes.',
     noHistory: (since: number): string =>
       `No client has sent a request ${since > 0 ? `since ${instantText(since)} s` : 'yet'}. Send one to see it here.`,
     operation: ({ text, outcome, revision, member }: ClientOperation): string =>
