@@ -4,6 +4,7 @@ import { asciiScripts } from './tools/vite/ascii.ts';
 import { contentSecurityPolicy } from './tools/vite/csp.ts';
 import { earlyEngine } from './tools/vite/early.ts';
 import { socialPicture } from './tools/vite/social.ts';
+import { thirdPartyNotices } from './tools/vite/notices.mjs';
 import { offline } from './tools/vite/offline.ts';
 import { REAL_PAGE, realPage } from './tools/vite/real-page.ts';
 import { unitTestConfig } from './tools/testing/vitest-config.ts';
@@ -11,16 +12,27 @@ import { unitTestConfig } from './tools/testing/vitest-config.ts';
 /** What a worker begins with is one file, since each further one is found only when that has come. */
 const WORKER_START = { name: 'start', tags: ['$initial' as const] };
 
+const notices = thirdPartyNotices();
+
 /**
  * The page is static files under any path: `base` is relative, nothing is fetched from elsewhere, and no isolation
  * headers are needed. Workers are ES modules, because the conductor's worker starts the members' workers.
  */
 export default defineConfig({
   base: './',
-  plugins: [react(), realPage(), asciiScripts(), earlyEngine(), contentSecurityPolicy(), socialPicture(process.env['SITE_URL']), offline()],
+  plugins: [
+    react(),
+    realPage(),
+    asciiScripts(),
+    earlyEngine(),
+    contentSecurityPolicy(),
+    socialPicture(process.env['SITE_URL']),
+    notices.emit(),
+    offline(),
+  ],
   worker: {
     format: 'es',
-    plugins: () => [asciiScripts()],
+    plugins: () => [asciiScripts(), notices.collect()],
     rolldownOptions: { output: { codeSplitting: { groups: [WORKER_START] } } },
   },
   build: {

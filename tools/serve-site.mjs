@@ -4,13 +4,14 @@
  */
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { extname, join, normalize, sep } from 'node:path';
+import { extname, join, normalize, resolve as resolvePath, sep } from 'node:path';
 import { ROOT } from './setup.mjs';
 
 const MEDIA_TYPES = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
+  '.txt': 'text/plain; charset=utf-8',
   '.json': 'application/json',
   '.webmanifest': 'application/manifest+json',
   '.svg': 'image/svg+xml',
@@ -72,7 +73,7 @@ function option(name, fallback) {
 }
 
 if (process.argv[1] !== undefined && import.meta.url.endsWith('/tools/serve-site.mjs') && process.argv[1].endsWith('serve-site.mjs')) {
-  const dir = join(ROOT, option('--dir', 'dist'));
+  const dir = resolvePath(ROOT, option('--dir', 'dist'));
   const base = option('--base', '/etcd-playground/');
   if (!existsSync(join(dir, 'index.html'))) {
     console.error(`${dir} holds no site; run npm run build first`);

@@ -50,6 +50,19 @@ test.describe('the built site', () => {
     await new Playground(page).waitForLeader();
   });
 
+  test('opens the third-party licenses from the help, even without a network', async ({ page, context }) => {
+    await page.goto('./');
+    await page.evaluate(async () => navigator.serviceWorker.ready.then((registration) => registration.active?.state));
+    await new Playground(page).goOffline();
+    await page.reload();
+    await page.getByRole('button', { name: 'Help, legend and keys' }).click();
+    const opened = context.waitForEvent('page');
+    await page.getByRole('link', { name: 'Third-party licenses' }).click();
+    const notices = (await opened).locator('body');
+    await expect(notices).toContainText('Third-party notices for etcd playground');
+    await expect(notices).toContainText('SIL OPEN FONT LICENSE');
+  });
+
   test('asks the browser for no frames while it is paused', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     const playground = new Playground(page);

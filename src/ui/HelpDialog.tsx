@@ -116,6 +116,11 @@ export function HelpDialog(): JSX.Element {
           );
         })}
       </dl>
+      <p>
+        <a className="help-notices" href="./third-party-notices.txt" target="_blank" rel="noreferrer">
+          {words.help.notices}
+        </a>
+      </p>
       <DeleteStored />
     </Dialog>
   );

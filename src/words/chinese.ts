@@ -415,6 +415,7 @@ export const chinese: Catalogue = {
     ],
     legend: '图例',
     keysTitle: '按键',
+    notices: '第三方许可证',
     deleteStored: '删除所有保存的数据',
     deleteExplained: '本页保存在你浏览器中的集群和设置。',
     deleteConfirm: '确定删除？',

@@ -441,6 +441,7 @@ export const english = {
     ],
     legend: 'Legend',
     keysTitle: 'Keys',
+    notices: 'Third-party licenses',
     deleteStored: 'Delete all stored data',
     deleteExplained: 'The cluster and the settings that this page keeps in your browser.',
     deleteConfirm: 'Really delete?',

@@ -5,6 +5,7 @@
  */
 import { build } from 'vite';
 import { ROOT } from '../setup.mjs';
+import { thirdPartyNotices } from '../vite/notices.mjs';
 
 const [outDir, ...names] = process.argv.slice(2);
 await build({
@@ -12,9 +13,11 @@ await build({
   configFile: false,
   publicDir: false,
   logLevel: 'error',
+  plugins: [thirdPartyNotices().emit()],
   ssr: { noExternal: true },
   build: {
     ssr: true,
+    ssrEmitAssets: true,
     outDir,
     target: 'node20',
     rolldownOptions: {
