@@ -3,18 +3,36 @@
  * serve the page, and run a cluster for a client of its own. What is installed from git is the last commit. It lies in
  * the system's folder for temporary files, and is removed.
  */
-import { execFile, execFileSync, spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { once } from 'node:events';
+import { text as readAll } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
-import { promisify } from 'node:util';
+import spawn from 'cross-spawn';
 import { ROOT } from '../setup.mjs';
+import { NOTICES_FILE } from '../vite/notices.mjs';
 
-const IS_WINDOWS = process.platform === 'win32';
-const npm = (args, cwd) =>
-  promisify(execFile)('npm', [...args, '--no-audit', '--no-fund', '--loglevel=error'], { cwd, encoding: 'utf8', shell: IS_WINDOWS });
+/** Runs a command and returns its standard output. Throws if it fails. */
+async function run(command, args, cwd) {
+  const child = spawn(command, args, { cwd, stdio: ['ignore', 'pipe', 'pipe'] });
+  const [stdout, stderr, [code]] = await Promise.all([readAll(child.stdout), readAll(child.stderr), once(child, 'close')]);
+  if (code !== 0) throw new Error(`${command} ${args.join(' ')} exited with code ${code}\n${stdout}${stderr}`);
+  return stdout;
+}
+
+const npm = (args, cwd) => run('npm', [...args, '--no-audit', '--no-fund', '--loglevel=error'], cwd);
+
+/** Packages that the notices must list: some from the page, a worker, a font and the command. */
+const NOTICED = {
+  site: ['etcd', 'react', 'unbash', '@fontsource-variable/inter'],
+  command: ['etcd', 'cross-spawn', 'sirv', 'ws'],
+};
+
+function checkNotices(part, text) {
+  const missing = NOTICED[part].filter((name) => !text.includes(`=\n${name} `));
+  if (missing.length > 0) throw new Error(`the notices of the ${part} do not list ${missing.join(', ')}`);
+}
 
 /** Puts a key with the cluster's JSON gateway and reads it back. */
 const CLIENT = `
@@ -26,23 +44,35 @@ if (kvs[0].value !== 'Yg==') throw new Error(JSON.stringify(kvs));
 console.log('put and read');
 `;
 
-/** Serves the page, asks for it, and ends it. */
-async function tryPage(command) {
-  const server = spawn(command, ['--no-open', '--port', '0'], { stdio: ['ignore', 'pipe', 'inherit'], shell: IS_WINDOWS });
-  const exited = once(server, 'exit');
+/** Returns the first address that a server prints. */
+async function addressOf(server) {
   let printed = '';
   for await (const text of server.stdout) {
     printed += text;
-    if (/http:\S+/.test(printed)) break;
+    const [address] = /http:\S+(?=\s)/.exec(printed) ?? [];
+    if (address !== undefined) return address;
   }
-  const [address] = /http:\S+/.exec(printed) ?? [];
-  if (address === undefined) throw new Error(`no address in ${JSON.stringify(printed)}`);
-  const page = await (await fetch(address)).text();
-  const script = /src="(\.\/assets\/[^"]+\.js)"/.exec(page)?.[1];
-  const answer = script === undefined ? undefined : await fetch(new URL(script, address));
-  server.kill();
-  await exited;
-  if (answer?.status !== 200) throw new Error(`the page at ${address} has no script`);
+  throw new Error(`no address in ${JSON.stringify(printed)}`);
+}
+
+/** Serves the page and fetches its script and its notices. */
+async function tryPage(installed) {
+  // Bypasses the shim: on Windows, killing the shim would leave the server running.
+  const command = join(installed, 'tools', 'package', 'etcd-playground.mjs');
+  const server = spawn(process.execPath, [command, '--no-open', '--port', '0'], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const exited = once(server, 'exit');
+  try {
+    const address = await addressOf(server);
+    const page = await (await fetch(address)).text();
+    const script = /src="(\.\/assets\/[^"]+\.js)"/.exec(page)?.[1];
+    const answer = script === undefined ? undefined : await fetch(new URL(script, address));
+    if (answer?.status !== 200) throw new Error(`the page at ${address} has no script`);
+    await answer.arrayBuffer();
+    checkNotices('site', await (await fetch(new URL(NOTICES_FILE, address))).text());
+  } finally {
+    server.kill();
+    await exited;
+  }
 }
 
 async function tryInstalled(name, source) {
@@ -51,22 +81,17 @@ async function tryInstalled(name, source) {
   writeFileSync(join(folder, 'package.json'), '{ "private": true }');
   await npm(['install', '--prefer-offline', source], folder);
   const command = join(folder, 'node_modules', '.bin', 'etcd-playground');
-  const said = execFileSync(
-    command,
-    ['--headless', '--nodes', '1', '--client-port', '0', '--', process.execPath, join(work, 'client.mjs')],
-    {
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'inherit'],
-      shell: IS_WINDOWS,
-    },
-  );
+  const client = [process.execPath, join(work, 'client.mjs')];
+  const said = await run(command, ['--headless', '--nodes', '1', '--client-port', '0', '--', ...client], folder);
   if (said !== 'put and read\n') throw new Error(`the client said ${JSON.stringify(said)}`);
-  await tryPage(command);
+  const installed = join(folder, 'node_modules', 'etcd-playground');
+  checkNotices('command', readFileSync(join(installed, 'dist-node', NOTICES_FILE), 'utf8'));
+  await tryPage(installed);
   console.log(`ok: ${name}`);
 }
 
 async function tryTarball() {
-  const { stdout } = await npm(['pack', '--json', '--pack-destination', work], ROOT);
+  const stdout = await npm(['pack', '--json', '--pack-destination', work], ROOT);
   const [{ filename }] = JSON.parse(stdout.replace(/^[^]*?(?=\[\s*\{)/, ''));
   await tryInstalled('from-tarball', join(work, filename));
 }
@@ -74,11 +99,12 @@ async function tryTarball() {
 async function tryGit() {
   // npm fetches the repository twice, with all the history that it has.
   const repository = join(work, 'last-commit.git');
-  await promisify(execFile)('git', ['clone', '--quiet', '--bare', '--depth=1', pathToFileURL(ROOT).href, repository]);
+  await run('git', ['clone', '--quiet', '--bare', '--depth=1', pathToFileURL(ROOT).href, repository]);
   await tryInstalled('from-git', `git+${pathToFileURL(repository).href}`);
 }
 
-const work = mkdtempSync(join(tmpdir(), 'etcd-playground-'));
+// The space catches unquoted paths.
+const work = mkdtempSync(join(tmpdir(), 'etcd playground-'));
 try {
   writeFileSync(join(work, 'client.mjs'), CLIENT);
   // Side by side: one builds while the other installs. Both must have ended before the folder is removed.

@@ -4,6 +4,10 @@
  */
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT } from '../setup.mjs';
+
+const VITEST = join(ROOT, 'node_modules', 'vitest', 'vitest.mjs');
 
 const rounds = Number(process.argv[2] ?? 5);
 const first = Number(process.argv[3] ?? Math.floor(Date.now() / 1000));
@@ -14,12 +18,12 @@ if (!Number.isInteger(rounds) || rounds < 1 || !Number.isInteger(first)) {
 
 const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .filter((name) => /\.test\.tsx?$/.test(name))
-  .map((name) => `src/${name}`)
+  .map((name) => `src/${name.replaceAll('\\', '/')}`)
   .filter((name) => readFileSync(name, 'utf8').includes('fc.assert('));
 
 for (let seed = first; seed < first + rounds; seed++) {
   console.log(`seed ${seed}: ${files.length} files`);
-  const { status } = spawnSync('npx', ['vitest', 'run', '--reporter=dot', ...files], {
+  const { status } = spawnSync(process.execPath, [VITEST, 'run', '--reporter=dot', ...files], {
     stdio: 'inherit',
     env: { ...process.env, PROPERTY_SEED: String(seed) },
   });

@@ -8,7 +8,7 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix, sep } from 'node:path';
 import { ROOT } from '../setup.mjs';
 
 /** Characters of a report's name; file systems take 255 bytes with the ending. */
@@ -42,7 +42,7 @@ function reportName(paths) {
 }
 
 function main(args) {
-  const paths = args.map((arg) => arg.replace(/\/+$/, ''));
+  const paths = args.map((arg) => posix.normalize(arg.replaceAll(sep, '/')).replace(/\/$/, ''));
   const wrong = paths.find((path) => layerOf(path) === undefined);
   if (paths.length === 0 || wrong !== undefined) {
     console.error(wrong === undefined ? USAGE : `nothing to change at ${wrong}\n${USAGE}`);

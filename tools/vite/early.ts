@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
-import type { Plugin } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
 
-const ENGINE = fileURLToPath(new URL('../../src/app/engine.ts', import.meta.url));
+const ENGINE = normalizePath(fileURLToPath(new URL('../../src/app/engine.ts', import.meta.url)));
 
 /**
  * Loads the engine's small entry by a tag of its own, before the page's code: the cluster starts while the page is
@@ -18,7 +18,9 @@ export function earlyEngine(): Plugin {
       order: 'post',
       handler(_html, { path, bundle = {} }) {
         if (path !== '/index.html') return [];
-        const chunk = Object.values(bundle).find((output) => output.type === 'chunk' && output.moduleIds.includes(ENGINE));
+        const chunk = Object.values(bundle).find(
+          (output) => output.type === 'chunk' && output.moduleIds.map(normalizePath).includes(ENGINE),
+        );
         if (chunk === undefined) throw new Error('the build has no chunk for the engine');
         const attrs = { type: 'module', async: true, crossorigin: true, src: `./${chunk.fileName}` };
         // Found only by the first layout, they would have it done twice.

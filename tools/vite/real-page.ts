@@ -14,7 +14,7 @@ export function realPage(): Plugin {
     name: 'playground:real-page',
     enforce: 'pre',
     config: () => ({ optimizeDeps: { entries: ['index.html', SOURCE] } }),
-    resolveId: { filter: { id: /real\.html$/ }, handler: (id) => (id === REAL_PAGE ? id : undefined) },
+    resolveId: { filter: { id: /real\.html$/ }, handler: (id) => (normalizePath(id) === REAL_PAGE ? REAL_PAGE : undefined) },
     load: { filter: { id: /real\.html$/ }, handler: (id) => (id === REAL_PAGE ? readFileSync(inProject(SOURCE), 'utf8') : undefined) },
     configureServer(server) {
       server.middlewares.use((request, _response, next) => {

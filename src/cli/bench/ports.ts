@@ -7,6 +7,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
 
 import { chromium } from '@playwright/test';
 
@@ -21,7 +22,7 @@ const REPETITIONS = 7;
 const MILLIS = 2000;
 const CLIENTS = [1, 100];
 
-const PROGRAM = new URL('../etcd-playground.ts', import.meta.url).pathname;
+const PROGRAM = fileURLToPath(new URL('../etcd-playground.ts', import.meta.url));
 const TELL_AND_WAIT = 'console.log(process.env.ETCDCTL_ENDPOINTS);setInterval(()=>{},1e9)';
 
 interface Cluster {

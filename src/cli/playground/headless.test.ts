@@ -10,7 +10,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'headless-'));
+const folder = mkdtempSync(join(tmpdir(), 'headless test-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 let said = '';
@@ -54,6 +54,12 @@ describe('the exit code of a headless cluster', () => {
     expect([again.failure, again.world.traceHash().hash, again.world.core.slots[0]?.status?.revision]).toEqual([undefined, trace, 2]);
   });
 
+  it('is that of an npm script, which Windows starts through a .cmd shim', async () => {
+    script('package.json', JSON.stringify({ scripts: { test: 'node check.mjs' } }));
+    script('check.mjs', "process.exit(process.argv[2] === 'two words' && process.env.ETCDCTL_ENDPOINTS ? 5 : 6)");
+    expect(await run('--', 'npm', 'test', '--silent', '--no-update-notifier', '--prefix', folder, '--', 'two words')).toBe(5);
+  });
+
   it('is 1 if a line of the file fails, which ends the command', async () => {
     const file = script('failing.play', 'play until leader\netcdctl get a\n  expect something\n');
     expect(await run(file, '--', process.execPath, '-e', WAIT)).toBe(1);
@@ -80,5 +86,7 @@ describe('the exit code of a headless cluster', () => {
   it('is 1 for a file that cannot be read, and 127 for a command that is not there', async () => {
     expect(await run(join(folder, 'nothing.play'))).toBe(1);
     expect(await run('--', join(folder, 'nothing'))).toBe(127);
+    expect(await run('--', 'no-such-command')).toBe(127);
+    expect(said).toContain('cannot run no-such-command: spawn no-such-command ENOENT');
   });
 });

@@ -1,9 +1,9 @@
 /** `etcd-playground --headless`: the cluster, what is printed of it, the command beside it, and the exit code. */
 
-import { spawn } from 'node:child_process';
-import { accessSync, closeSync, constants, openSync, existsSync, readFileSync, writeFileSync, writeSync } from 'node:fs';
+import { accessSync, closeSync, constants, openSync, existsSync, readFileSync, statSync, writeFileSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 
+import { runCommand, SIGNALS, type ChildCommand } from '#cli/playground/child-command.ts';
 import { readScript } from '#files/script.ts';
 import { runScript } from '#sim/world/script.ts';
 import type { HeadlessArguments } from '#server/arguments.ts';
@@ -11,10 +11,6 @@ import { freeClientPort } from '#server/ports/free-ports.ts';
 import { HeadlessCluster, type HeadlessEnd } from '#server/headless.ts';
 
 const PORTS_NEEDED = 9;
-const SIGNAL_BASE = 128;
-/** Delay between SIGTERM and SIGKILL. */
-const KILL_AFTER_MILLIS = 10_000;
-const SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const;
 
 function readFile(file: string): string | undefined {
   try {
@@ -33,35 +29,13 @@ function isWritable(file: string | undefined): boolean {
   try {
     if (existsSync(file)) closeSync(openSync(file, 'a'));
     else accessSync(`${dirname(file)}/`, constants.W_OK);
+    // Windows can open a directory for appending.
+    if (statSync(file, { throwIfNoEntry: false })?.isDirectory() === true) throw new Error('it is a directory');
     return true;
   } catch (error) {
     console.error(`cannot write ${file}: ${error instanceof Error ? error.message : String(error)}`);
     return false;
   }
-}
-
-/** Runs a command with the cluster's addresses in its environment. @returns its exit code */
-function runCommand(
-  [program = '', ...args]: readonly string[],
-  endpoints: readonly string[],
-): { readonly done: Promise<number>; end(): void } {
-  const env = { ...process.env, ETCDCTL_API: '3', ETCDCTL_ENDPOINTS: endpoints.join(',') };
-  const child = spawn(program, args, { stdio: 'inherit', env });
-  return {
-    done: new Promise((resolve) => {
-      child.on('error', (error) => {
-        console.error(`cannot run ${program}: ${error.message}`);
-        resolve(127);
-      });
-      child.on('exit', (code, signal) =>
-        resolve(code ?? SIGNAL_BASE + (Object.entries(SIGNALS).find(([name]) => name === signal)?.[1] ?? 9)),
-      );
-    }),
-    end: () => {
-      child.kill('SIGTERM');
-      setTimeout(() => child.kill('SIGKILL'), KILL_AFTER_MILLIS).unref();
-    },
-  };
 }
 
 export async function runHeadless(given: HeadlessArguments): Promise<number> {
@@ -81,7 +55,7 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
   for (const signal of Object.keys(SIGNALS)) process.on(signal, stop);
   let code: number | undefined;
   let isOver = false;
-  let beside: ReturnType<typeof runCommand> | undefined;
+  let beside: ChildCommand | undefined;
   const ready = cluster.ready().then(async (isOpen) => {
     if (!isOpen || isOver) return;
     const endpoints = cluster.endpoints;

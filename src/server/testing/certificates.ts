@@ -13,7 +13,8 @@ const PROGRAM = 'openssl';
 
 export const OPENSSL: Prerequisite = { isMissing: spawnSync(PROGRAM, ['version']).status !== 0, skipReason: 'openssl is not installed' };
 
-const NEW_KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'];
+/** LibreSSL, the openssl of macOS, may write explicit curve parameters by default, which TLS rejects. */
+const NEW_KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-pkeyopt', 'ec_param_enc:named_curve', '-nodes'];
 
 export interface Certificates {
   readonly folder: string;
@@ -37,7 +38,7 @@ export function makeCertificates(): Certificates {
   ]; // as many
   openssl('req', '-x509', ...NEW_KEY, '-keyout', caKey, '-out', ca, '-subj', '/CN=authority', '-days', '2');
   openssl('req', ...NEW_KEY, '-keyout', key, '-out', request, '-subj', '/CN=own');
-  const signed = ['-CA', ca, '-CAkey', caKey, '-CAcreateserial', '-days', '2', '-extfile', file('extensions')];
+  const signed = ['-CA', ca, '-CAkey', caKey, '-set_serial', '1', '-days', '2', '-extfile', file('extensions')];
   openssl('x509', '-req', '-in', request, '-out', cert, ...signed);
   return { folder, ca, cert, key };
 }

@@ -65,6 +65,12 @@ export class Processes {
 
   /** Runs a program to its end, one at a time. A shell starts it: forking Node costs as much as the program. */
   async run({ program, args, env, stdin }: Invocation): Promise<Outcome> {
+    if (process.platform === 'win32') {
+      // Windows has neither sh nor process groups.
+      const { child, outcome } = this.start({ program, args, env, stdin });
+      child.stdin?.end();
+      return outcome;
+    }
     const shell = (this.#shell ??= spawn('sh', { cwd: this.#folder, env: ENVIRONMENT, detached: true }));
     if (stdin !== '') writeFileSync(join(this.#folder, INPUT), stdin);
     const words = [...Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`), ...[program, ...args].map(quoted)];
@@ -103,6 +109,7 @@ export class Processes {
   end(): void {
     this.#shell?.stdin.end();
     for (const child of this.#started) child.kill('SIGKILL');
-    rmSync(this.#folder, { recursive: true, force: true });
+    // Windows locks a working directory until its process has exited.
+    rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5 });
   }
 }
