@@ -87,6 +87,7 @@ describe('the exit code of a headless cluster', () => {
     expect(await run(join(folder, 'nothing.play'))).toBe(1);
     expect(await run('--', join(folder, 'nothing'))).toBe(127);
     expect(await run('--', 'no-such-command')).toBe(127);
-    expect(said).toContain('cannot run no-such-command: spawn no-such-command ENOENT');
+    // The search reports EACCES if PATH includes a directory that this user cannot read.
+    expect(said).toMatch(/cannot run no-such-command: spawn no-such-command (?:ENOENT|EACCES)/);
   });
 });
