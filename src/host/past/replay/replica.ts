@@ -25,6 +25,9 @@ export interface ReplayPace {
 /** Of a replay for which somebody waits. */
 const AWAITED: ReplayPace = { turnMicros: 40_000, restMillis: 0 };
 
+/** A replay empties the feed once in this many virtual µs. */
+const FEED_MICROS = 3_000_000;
+
 /** What a replay needs of its environment. */
 export type ReplayEnvironment = Pick<Environment, 'now' | 'after' | 'programs' | 'shell' | 'memberKind'>;
 
@@ -115,6 +118,8 @@ async function playOn(
     const before = run.played;
     await run.playInstant();
     run.terminals.take();
+    // The feed skips details once too much is waiting to be taken, and no frame takes it during a replay.
+    if (Math.floor(before / FEED_MICROS) !== Math.floor(run.played / FEED_MICROS)) run.feed.take();
     const missed = past.marks.missed(before, run.played, () => run.world.traceHash().hash);
     if (missed !== undefined) onDiffers?.(`the replay of the run up to ${missed.at} µs has another trace than the run had`);
     if (spacing.isDue(run, past)) await spacing.take(run, past);
