@@ -129,6 +129,7 @@ test.describe('accessibility', () => {
         .locator('.stage-tools .button, .panel-buttons .button')
         .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().height));
     const inEnglish = await heights();
+    expect(inEnglish).not.toEqual([]);
     await page.getByRole('button', { name: 'Language: 中文' }).click();
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     // Higher ones lose their lower edge to their row.

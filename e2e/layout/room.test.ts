@@ -48,6 +48,7 @@ for (const viewport of [
           });
         });
       // The stage is drawn anew once its card has its new size.
+      await expect(stage.locator('.member-button')).toHaveCount(3);
       await expect.poll(inside).toBe(true);
       await expect.poll(async () => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
       expect(await findings(page)).toEqual([]);

@@ -105,6 +105,7 @@ for (const { name, viewport, address, present, phone } of SIZES) {
       await playground.resume();
       await playground.waitForLeader({ after: term });
       const discs = playground.page.getByRole('region', { name: 'Stage' }).locator('.disc');
+      await expect(discs).toHaveCount(3);
       for (const disc of await discs.all()) {
         const { x, y } = await middleOf(disc);
         expect(await page.evaluate((spot) => document.elementFromPoint(spot.x, spot.y)?.closest('.member-card') === null, { x, y })).toBe(

@@ -126,6 +126,8 @@ test('a watch runs in a terminal of its own, is listed with its events, and can 
   const told = page.getByRole('list', { name: 'Events, newest first' });
   await expect(told.getByRole('listitem')).toHaveCount(2);
   await expect(told.getByRole('listitem').first()).toContainText('/w/a');
+  await playground.openPanel('Terminal');
+  await expect(playground.output).toContainText(/PUT\s*\/w\/a\s*x\s*PUT.*\/w\/a\s*y/);
   await page.getByRole('button', { name: /^Stop the watch on .* \(you\)$/ }).click();
   await expect(page.getByText('Nobody is watching.')).toBeVisible();
 });
@@ -202,18 +204,31 @@ test('leadership is handed over, and a dead member is replaced in the right orde
   await page.getByRole('button', { name: `Remove ${leader} from the cluster` }).click();
   await expect(page.getByText('2 voters: a majority is 2.')).toBeVisible();
   await expect(page.getByText('not in the cluster')).toBeVisible();
+  await page.getByRole('button', { name: 'Add etcd-4 as a voter' }).click();
+  await page.getByRole('button', { name: 'Start etcd-4' }).click();
+  await expect(page.getByText('3 voters: a majority is 2.')).toBeVisible();
+  await expect(playground.member('etcd-4')).toHaveAccessibleName(/follower/, { timeout: 30_000 });
 });
 
 test('compaction and defragmentation give space back', async ({ playground, page }) => {
   await open(playground, 'Storage');
   await expect(page.getByText('No alarm.')).toBeVisible();
-  await playground.request('put', 'a', { value: '1' });
-  await playground.request('put', 'a', { value: '2' });
+  const database = page.getByRole('list', { name: 'Storage' }).getByRole('listitem', { name: 'etcd-1' });
+  const fileSize = async (): Promise<number> => Number(/file ([\d.]+) KiB/.exec((await database.textContent()) ?? '')?.[1]);
+  // About 100 KiB that the second put makes obsolete.
+  await playground.type('etcdctl put a "$(seq 1 20000)" && etcdctl put a small && etcdctl get a');
+  await expect(playground.output).toContainText(/OK\s*OK\s*a\s*small/);
+  await expect(page.getByRole('form', { name: 'Compact' })).toContainText('--physical 3');
+  await expect.poll(fileSize).toBeGreaterThan(100);
+
   await page.getByRole('form', { name: 'Compact' }).getByRole('button', { name: 'Compact' }).click();
   const said = page.getByRole('region', { name: 'What the last click ran' });
   await expect(said).toContainText(/compacted revision \d/);
+  // Only defragmentation shrinks the file.
+  expect(await fileSize()).toBeGreaterThan(100);
   await page.getByRole('button', { name: 'Defragment etcd-1' }).click();
   await expect(said).toContainText('Finished defragmenting etcd member');
+  await expect.poll(fileSize).toBeLessThan(50);
 });
 
 test('a load runs, is measured, survives a leader’s death in its figures, and stops', async ({ playground, page }) => {
@@ -294,7 +309,7 @@ test('axe finds nothing in any data view', async ({ playground, page }) => {
 test('on a phone every data view fits, and its buttons are as large as a finger', async ({ playground, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(playground, 'Keys');
-  for (const view of ['Keys', 'Revisions', 'Watchers', 'Leases', 'Transaction', 'Members', 'Storage', 'Load']) {
+  for (const view of ['Keys', 'Revisions', 'Watchers', 'Leases', 'Transaction', 'Members', 'Storage', 'Load', 'Users', 'v2 keys']) {
     await openView(playground, view);
     await expect(page.locator('.data-view')).toBeVisible();
     await expect

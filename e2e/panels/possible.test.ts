@@ -65,17 +65,20 @@ test('terms of members that do not lead, and who is dead', async ({ playground, 
   await expect(dialog.getByRole('combobox', { name: 'Role of etcd-3' })).toHaveValue(/^in \d+$/);
 });
 
-test('the running cluster is drawn, with a finger too', async ({ playground, page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await playground.open();
-  await playground.waitForLeader();
-  const dialog = await openQuestion(page);
-  await dialog.getByRole('button', { name: 'Draw the running cluster' }).click();
-  await dialog.getByRole('button', { name: /^etcd-2, entry 1: term 1/ }).click();
-  await dialog.getByRole('button', { name: 'Higher term' }).click();
-  await expect(dialog.getByRole('button', { name: /^etcd-2, entry 1: term 2/ })).toBeVisible();
-  await dialog.getByRole('button', { name: 'Can this happen?' }).click();
-  await expect(dialog).toContainText('No.');
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('the running cluster is drawn, with a finger too', async ({ playground, page }) => {
+    await playground.open();
+    await playground.waitForLeader();
+    const dialog = await openQuestion(page);
+    await dialog.getByRole('button', { name: 'Draw the running cluster' }).tap();
+    await dialog.getByRole('button', { name: /^etcd-2, entry 1: term 1/ }).tap();
+    await dialog.getByRole('button', { name: 'Higher term' }).tap();
+    await expect(dialog.getByRole('button', { name: /^etcd-2, entry 1: term 2/ })).toBeVisible();
+    await dialog.getByRole('button', { name: 'Can this happen?' }).tap();
+    await expect(dialog).toContainText('No.');
+  });
 });
 
 test('a scenario sends its reader to ask, with a state that only a star forbids', async ({ page }) => {

@@ -13,7 +13,7 @@ test.describe('the terminal', () => {
     await playground.type('etcdctl put foo bar');
     await expect(playground.output).toContainText('OK');
     await playground.type('etcdctl get foo');
-    await expect(playground.output).toContainText(/foo\s*bar/);
+    await expect(playground.output).toContainText(/get foo\s*foo\s*bar/);
     await playground.type('etcdctl get foo -w json');
     await expect(playground.output).toContainText('"key":"Zm9v","create_revision":2,"mod_revision":2,"version":1,"value":"YmFy"');
     await playground.type('etcdctl del foo');
@@ -223,6 +223,7 @@ test.describe('the terminal on a phone', () => {
     await playground.type('etcdctl put food 1');
     await expect(playground.output).toContainText('OK');
     const bar = page.getByRole('toolbar', { name: 'Terminal keys' });
+    await expect(bar.getByRole('button')).toHaveCount(6);
     for (const button of await bar.getByRole('button').all()) {
       const box = await button.boundingBox();
       expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);

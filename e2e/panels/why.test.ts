@@ -73,6 +73,7 @@ test.describe('why', () => {
     await expect(why(playground)).toContainText('has not acknowledged it: the link to the leader is cut.');
     await playground.pause();
     await expect(why(playground)).toContainText('1 of 5; a majority is 3.');
+    await expect(why(playground)).toContainText(`${leader} will step down at a quorum check in`);
   });
 
   test('an entry is not committed is answered at its cell', async ({ playground, page }) => {

@@ -64,10 +64,18 @@ test.describe('what the first released page stored', FRESH_BROWSER, () => {
 test('links of the first released page open at their instant, standing, and running inside another page', async ({ playground, page }) => {
   const { stands, runs } = JSON.parse(released('everything.links.json').toString()) as Record<'stands' | 'runs', string>; // as it was recorded
   test.slow(); // each is played from its beginning: 460 virtual seconds
-  for (const address of [`./#${stands}`, `./?embed#${runs}`]) {
+  for (const [address, isPaused] of [
+    [`./#${stands}`, true],
+    [`./?embed#${runs}`, false],
+  ] as const) {
     await page.goto('about:blank');
     await page.goto(address);
     await expect(playground.member('etcd-4')).toBeVisible({ timeout: 240_000 });
     await expect.poll(() => playground.seconds(), { timeout: 240_000 }).toBeGreaterThanOrEqual(460.105);
+    await expect(
+      page.getByRole('region', { name: 'Time' }).getByRole('button', { name: isPaused ? 'Run' : 'Pause', exact: true }),
+    ).toBeVisible();
+    if (isPaused) expect(await playground.seconds()).toBe(460.105);
+    else await expect.poll(() => playground.seconds()).toBeGreaterThan(460.105);
   }
 });

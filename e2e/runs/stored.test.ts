@@ -59,6 +59,11 @@ test.describe('the stored cluster', () => {
     await second.goto('./');
     await expect(second.getByText('Another tab has the stored cluster.')).toBeVisible({ timeout: 30_000 });
     await expect(second.getByRole('banner').getByRole('status')).toHaveAttribute('aria-label', /leads term/, { timeout: 15_000 });
+    const other = new Playground(second);
+    await other.setPace('1×');
+    const missing = await other.request('get', 'mine');
+    await expect(missing).toContainText('done');
+    await expect(missing).not.toContainText('first');
     await second.close();
     const answer = await playground.request('get', 'mine');
     await expect(answer).toContainText('first');

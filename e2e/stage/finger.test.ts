@@ -75,6 +75,7 @@ test('so is everything in the dialogs', async ({ playground, page }) => {
     async () => page.getByRole('button', { name: 'New cluster' }).click(),
     async () => page.getByRole('button', { name: 'Share' }).click(),
     async () => page.keyboard.press('Shift+B'),
+    async () => page.keyboard.press('?'),
     async () => page.keyboard.press('Control+k'),
   ]) {
     await open();

@@ -160,8 +160,14 @@ test.describe('by keyboard alone', () => {
 
   test('tab reaches every member, and Enter chooses it', async ({ playground, page }) => {
     await playground.open();
-    await playground.member('etcd-2').focus();
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('region', { name: 'etcd-2', exact: true })).toBeVisible();
+    await playground.pause();
+    for (const name of ['etcd-1', 'etcd-2', 'etcd-3']) {
+      const member = playground.member(name);
+      for (let presses = 0; presses < 100 && !(await member.evaluate((element) => element === document.activeElement)); presses++)
+        await page.keyboard.press('Tab');
+      await expect(member).toBeFocused();
+      await page.keyboard.press('Enter');
+      await expect(page.getByRole('region', { name, exact: true })).toBeVisible();
+    }
   });
 });

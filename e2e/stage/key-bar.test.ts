@@ -47,6 +47,9 @@ test('what was clicked leaves the buttons of the panels and the bar in sight, an
   await playground.open();
   await playground.toMember('etcd-1', 'Kill');
   await expect(playground.lastLine).toHaveText('play kill etcd-1');
+  await expect(playground.lastLine).toBeInViewport();
+  const [line, timeline] = [await playground.lastLine.boundingBox(), await playground.timeline.boundingBox()];
+  expect((line?.y ?? Infinity) + (line?.height ?? 0)).toBeLessThanOrEqual((timeline?.y ?? 0) + 0.5);
   for (const name of ['Log', 'Details', 'Terminal']) await expectClearOfTape(page, page.getByRole('button', { name, exact: true }));
   const bar = page.getByRole('toolbar', { name: 'Terminal keys' });
   await playground.openPanel('Terminal');

@@ -110,4 +110,6 @@ test('a message is dropped: it arrives nowhere', async ({ playground, page }) =>
   await step(playground);
   // What is lost cannot be tampered with.
   await expect(page.getByRole('group', { name: 'What can happen to it' })).toBeHidden();
+  // The buttons also go when a message is delivered, so check that it was lost.
+  await expect(page.getByRole('list', { name: 'Events' })).toContainText(/lost an append from etcd-\d to etcd-\d: you dropped it/);
 });

@@ -1,4 +1,6 @@
+import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
+import { standingLink } from '../support/standing-link.ts';
 
 /** What a visitor does to the cluster with the pointer and the keys, found as a visitor finds it. */
 
@@ -165,11 +167,36 @@ test.describe('time', () => {
   });
 
   test('steps of one state change go forth and back by as much', async ({ playground, page }) => {
-    await playground.open();
-    await playground.pause();
+    // Seed 7, just before its first election.
+    await page.goto(`./#${standingLink(newRunSpec(7, defaultRunOptions()), 500_000, {})}`);
+    await expect.poll(() => playground.seconds(), { timeout: 60_000 }).toBe(0.5);
     await page.getByLabel('Step size').selectOption({ label: 'one state change' });
-    await playground.stepUntilEarlier(() => page.keyboard.press(','));
-    await playground.stepUntilLater(() => page.keyboard.press('.'));
+
+    // Role and term of each member after each step. Exactly one member changes at a time.
+    const states = [
+      ['follower, term 1', 'follower, term 1', 'pre-candidate, term 1'],
+      ['follower, term 1', 'follower, term 1', 'candidate, term 2'],
+      ['follower, term 2', 'follower, term 1', 'candidate, term 2'],
+      ['follower, term 2', 'follower, term 2', 'candidate, term 2'],
+      ['follower, term 2', 'follower, term 2', 'leader, term 2'],
+    ];
+    const expectState = async (state: readonly string[]): Promise<void> => {
+      for (const [i, text] of state.entries())
+        await expect(playground.member(`etcd-${i + 1}`)).toHaveAccessibleName(`etcd-${i + 1}, ${text}, up`);
+    };
+    const visited: { readonly state: readonly string[]; readonly seconds: number }[] = [];
+    for (const state of states) {
+      const before = await playground.seconds();
+      await page.keyboard.press('.');
+      await expectState(state);
+      await expect.poll(() => playground.seconds()).toBeGreaterThan(before);
+      visited.push({ state, seconds: await playground.seconds() });
+    }
+    for (const { state, seconds } of visited.slice(0, -1).toReversed()) {
+      await page.keyboard.press(',');
+      await expectState(state);
+      await expect.poll(() => playground.seconds()).toBe(seconds);
+    }
   });
 
   test('a breakpoint stops time when its condition comes to hold', async ({ playground, page }) => {
@@ -219,6 +246,24 @@ test.describe('history', () => {
     await page.mouse.move(700, 400);
     await page.mouse.wheel(0, -400);
     await expect.poll(label).not.toBe(first);
+
+    // Lines overlap, so click one that is on top at its midpoint.
+    await page.getByRole('button', { name: 'Follow', exact: true }).click();
+    await playground.drawn();
+    const target = await diagram.evaluate((root) =>
+      [...root.querySelectorAll('.flight-hit')]
+        .flatMap((line) => {
+          const box = line.getBoundingClientRect();
+          const [x, y] = [Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2)];
+          const id = document.elementFromPoint(x, y)?.closest('[data-flight]')?.getAttribute('data-flight');
+          return typeof id === 'string' ? [{ x, y, id }] : [];
+        })
+        .at(0),
+    );
+    if (target === undefined) throw new Error('no message in the diagram can be clicked');
+    await page.mouse.click(target.x, target.y);
+    await page.mouse.move(0, 0);
+    await expect(diagram.locator('.flight-selected')).toHaveAttribute('data-flight', target.id);
   });
 
   test('a long log is scrolled back to entries that no frame carries', async ({ playground, page }) => {

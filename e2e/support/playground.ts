@@ -160,7 +160,11 @@ export class Playground {
     if (options.value !== undefined) await form.getByLabel('Value').fill(options.value);
     if (options.through !== undefined) await form.getByLabel('through').selectOption(options.through);
     await form.getByRole('button', { name: 'Send' }).click();
-    return this.answers.getByRole('listitem').first();
+    // Until this request is listed, the first item is the previous one, whose text could satisfy an assertion.
+    return this.answers
+      .getByRole('listitem')
+      .first()
+      .filter({ hasText: `${what === 'delete' ? 'del' : what} ${key}` });
   }
 
   get terminal(): Locator {
