@@ -23,7 +23,7 @@ export default defineConfig({
   // They have a configuration of their own.
   testIgnore: 'engines/**',
   outputDir: 'test-results',
-  snapshotPathTemplate: 'e2e/screenshots/{arg}{ext}',
+  snapshotPathTemplate: 'e2e/visual/baselines/{arg}{ext}',
   fullyParallel: true,
   forbidOnly: process.env['CI'] !== undefined,
   retries: 0,
@@ -35,8 +35,6 @@ export default defineConfig({
   expect: {
     // Against what hangs, too: on a busy machine a page alone may take ten seconds to start.
     timeout: 30_000,
-    // Survives a browser update's new text edges, not a moved or missing thing.
-    toHaveScreenshot: { maxDiffPixelRatio: 0.02, threshold: 0.25, animations: 'disabled' },
   },
   use: {
     baseURL: `http://127.0.0.1:${PORT}/etcd-playground/`,

@@ -266,15 +266,6 @@ export class Playground {
   }
 }
 
-/**
- * The page, on which time stands, comes to look like a picture. What it asks the conductor for is drawn last, and may
- * leave it still for a while before: a page that stood still once is not the last one.
- */
-export async function expectPicture(page: Page, name: string): Promise<void> {
-  await page.mouse.move(0, 0);
-  await expect(async () => expect(page).toHaveScreenshot(name, { timeout: 5_000 })).toPass({ timeout: 30_000 });
-}
-
 /** For `test.use`: messages glide and cells fall, as most visitors see them. */
 export const FULL_MOTION = { contextOptions: { reducedMotion: 'no-preference' } } as const;
 

@@ -1,0 +1,19 @@
+/** Each cluster state in several window sizes, themes and languages. */
+import { expect, FULL_MOTION } from '../support/playground.ts';
+import { LOOKS, openState, STATES } from './cluster-states.ts';
+import { test } from './fixtures.ts';
+
+test.use(FULL_MOTION);
+
+for (const look of LOOKS) {
+  test.describe(look.suffix, () => {
+    test.use({ viewport: { width: look.width, height: look.height }, locale: look.locale, colorScheme: look.dark ? 'dark' : 'light' });
+    for (const state of STATES) {
+      test(`draws the ${state.name} state`, async ({ page, expectVisuals }) => {
+        await openState(page, state, look.view);
+        for (const part of look.parts) await expect(page.locator(part).first()).toBeVisible();
+        await expectVisuals(`${state.name}-${look.suffix}`, look.components);
+      });
+    }
+  });
+}
