@@ -4,8 +4,8 @@
  */
 import type { Page } from '@playwright/test';
 
-/** How far a size may be from the baseline's on another platform, in px: a scrollbar or a line of text. */
-export const SIZE_SLACK = 24;
+/** How far a size may be from the baseline's on another platform, in px. Missing Chinese fonts alone cause 27. */
+export const SIZE_SLACK = 64;
 
 /** The elements that the product measures, and the dimensions that it uses. */
 const CONTAINERS = [
