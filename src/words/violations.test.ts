@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { violationInChinese } from '#words/cluster/chinese-violations.ts';
 
 /** The checks that look at a run that is played in the page. */
-const LIVE_CHECKS = ['raft/trace-checks', 'live/watch', 'live/v2', 'live/all'];
+const LIVE_CHECKS = ['raft/trace-checks', 'live/watch', 'live/v2', 'live/cluster-checks'];
 
 /** What stands in a sentence of a check for what it fills in. */
 const FILLED: readonly (readonly [name: RegExp, text: string])[] = [

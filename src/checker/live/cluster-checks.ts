@@ -67,8 +67,13 @@ export class ClusterChecks {
     if (known === undefined) return this.#revisions.set(applied, [revision, name]);
     const [expected, by] = known;
     if (expected === revision) return;
-    const detail = `after entry ${applied}: revision ${expected} on ${by}, ${revision} on ${name}`;
-    this.clients.report('state-machine-safety', at, [by, name], detail, []);
+    this.clients.report(
+      'state-machine-safety',
+      at,
+      [by, name],
+      `after entry ${applied}: revision ${expected} on ${by}, ${revision} on ${name}`,
+      [],
+    );
   }
 
   save(blocks: SavedBlock[]): SavedClusterChecks {
