@@ -5,7 +5,7 @@
  * keep them from growing by accident.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { ROOT } from './setup.mjs';
 
 const DIST = join(ROOT, 'dist');
@@ -29,9 +29,12 @@ const beside = named('conductor-worker', 'node-worker', 'member-thread').flatMap
 const ofCluster = conductor === undefined ? [] : [conductor, ...beside];
 const others = workers.filter((path) => !ofCluster.includes(path));
 
+/** size-limit takes glob patterns relative to this file, and those cannot contain Windows separators. */
+const patterns = (paths) => paths.map((path) => `../dist/assets/${basename(path)}`);
+
 export default [
-  { name: "the page's entry", path: entry.length > 0 ? entry : [INDEX], gzip: true, limit: '220 KiB' },
-  ...(ofCluster.length > 0 ? [{ name: 'workers of the cluster', path: ofCluster, gzip: true, limit: '440 KiB' }] : []),
-  ...(later.length > 0 ? [{ name: 'what can be asked of the conductor', path: later, gzip: true, limit: '304 KiB' }] : []),
-  ...(others.length > 0 ? [{ name: 'other workers', path: others, gzip: true, limit: '48 KiB' }] : []),
+  { name: "the page's entry", path: entry.length > 0 ? patterns(entry) : ['../dist/index.html'], gzip: true, limit: '220 KiB' },
+  ...(ofCluster.length > 0 ? [{ name: 'workers of the cluster', path: patterns(ofCluster), gzip: true, limit: '440 KiB' }] : []),
+  ...(later.length > 0 ? [{ name: 'what can be asked of the conductor', path: patterns(later), gzip: true, limit: '304 KiB' }] : []),
+  ...(others.length > 0 ? [{ name: 'other workers', path: patterns(others), gzip: true, limit: '48 KiB' }] : []),
 ];
