@@ -7,8 +7,9 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { CHROMIUM_FLAGS, SAME_PICTURES } from '#cli/measure/chromium-flags.ts';
+import { ensureChromium } from './install/chromium.mjs';
 import { serveSite } from './serve-site.mjs';
-import { findBrowser, ROOT } from './setup.mjs';
+import { ROOT } from './setup.mjs';
 
 const BASE = '/etcd-playground/';
 
@@ -50,11 +51,7 @@ if (!existsSync(join(ROOT, 'dist', 'index.html'))) {
   console.error('dist holds no site; run npm run build first');
   process.exit(1);
 }
-const executablePath = await findBrowser();
-if (executablePath === undefined) {
-  console.error('No Chrome, Edge or Chromium found. Install one, or set CHROMIUM_PATH to its executable.');
-  process.exit(1);
-}
+const executablePath = await ensureChromium();
 const server = await serveSite({ dir: join(ROOT, 'dist'), base: BASE, port: 0 });
 const browser = await chromium.launch({
   executablePath,

@@ -1,11 +1,11 @@
 /** The three engines, each as one that opens an address. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, firefox, webkit, type BrowserType } from '@playwright/test';
 import { CHROMIUM_FLAGS } from '#cli/measure/chromium-flags.ts';
-import { ensureEngine } from '../../tools/engines.mjs';
-import { ensureBrowser } from '../../tools/setup.mjs';
+import { findChromium } from '../../tools/install/chromium.mjs';
+import { DEBIAN_PACKAGES } from '../../tools/install/extras.mjs';
 import { openFirefox } from './firefox.ts';
 import { openWebkit } from './webkit.ts';
 
@@ -14,7 +14,7 @@ export type OpenBrowser = (address: string) => Promise<() => Promise<void>>;
 
 export interface Engine {
   readonly name: string;
-  /** Finds the browser, or gets it. @throws Error saying why there is none */
+  /** Finds the browser without installing anything. @throws Error saying why there is none */
   readonly find: () => Promise<OpenBrowser>;
 }
 
@@ -32,17 +32,23 @@ const byPlaywright =
     };
   };
 
+async function findInstalledChromium(): Promise<OpenBrowser> {
+  const executablePath = await findChromium();
+  if (executablePath === undefined) throw new Error('it is not installed');
+  return byPlaywright(chromium, { executablePath, args: CHROMIUM_FLAGS });
+}
+
+/** Prefers Debian's build of a browser to Playwright's. */
+async function findBuild(debianFiles: Readonly<Record<string, string>>, openDebian: OpenBrowser, type: BrowserType): Promise<OpenBrowser> {
+  if (Object.values(debianFiles).every((file) => existsSync(file))) return openDebian;
+  if (!existsSync(type.executablePath())) throw new Error('it is not installed (`npm test -- --all` installs it)');
+  // Playwright's error names any missing system libraries.
+  await (await type.launch()).close();
+  return byPlaywright(type);
+}
+
 export const ENGINES: readonly Engine[] = [
-  {
-    name: 'Chromium',
-    find: async () => byPlaywright(chromium, { executablePath: await ensureBrowser(), args: CHROMIUM_FLAGS }),
-  },
-  {
-    name: 'Firefox',
-    find: async () => ((await ensureEngine('firefox')) === 'debian' ? openFirefox : byPlaywright(firefox)),
-  },
-  {
-    name: 'WebKit',
-    find: async () => ((await ensureEngine('webkit')) === 'debian' ? openWebkit : byPlaywright(webkit)),
-  },
+  { name: 'Chromium', find: findInstalledChromium },
+  { name: 'Firefox', find: () => findBuild(DEBIAN_PACKAGES.firefox, openFirefox, firefox) },
+  { name: 'WebKit', find: () => findBuild(DEBIAN_PACKAGES.webkit, openWebkit, webkit) },
 ];

@@ -7,6 +7,6 @@ export default defineConfig({
   forbidOnly: process.env['CI'] !== undefined,
   retries: 0,
   workers: 1,
-  // Against what hangs: a browser may have to be fetched first, and each wait of the journey has its own limit.
+  // This only catches hangs. Each step of the journey has its own limit.
   timeout: 15 * 60_000,
 });

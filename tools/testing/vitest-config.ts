@@ -1,9 +1,11 @@
 import type { TestUserConfig } from 'vitest/config';
+import { SLOW_TESTS } from './slow-tests.ts';
 import { LongestFirst } from './test-order.ts';
 
 const TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx', 'tools/**/*.test.ts'];
 /** Tests that talk to real programs over real sockets, in wall-clock time. */
 const SOCKET_TESTS = ['src/server/**/*.test.ts', 'src/cli/{playground,differential}/*.test.ts', 'src/cli/conformance/**/ports*.test.ts'];
+const SKIPPED_TESTS = process.env['SKIP_SLOW_TESTS'] === '1' ? SLOW_TESTS : [];
 const LOADER = new URL('unit-loader.mjs', import.meta.url).href;
 
 /**
@@ -25,7 +27,7 @@ export const unitTestConfig: TestUserConfig = {
   maxWorkers: '100%',
   sequence: { sequencer: LongestFirst },
   projects: [
-    { extends: true, test: { name: 'unit', include: TESTS, exclude: SOCKET_TESTS, ...PROJECT_DEFAULTS } },
+    { extends: true, test: { name: 'unit', include: TESTS, exclude: [...SOCKET_TESTS, ...SKIPPED_TESTS], ...PROJECT_DEFAULTS } },
     { extends: true, test: { name: 'sockets', include: SOCKET_TESTS, ...PROJECT_DEFAULTS } },
   ],
   // These limits only catch hangs, even on a heavily loaded machine. No test measures its own time.

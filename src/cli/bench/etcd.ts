@@ -1,7 +1,7 @@
 /**
  * The same load on a real etcd and on ours in Chromium, in turn: three members; 1, 100 and 1,000 clients that ask the
  * leader, each for its next request once it has the answer; puts of 256 bytes and linearizable gets. Needs an etcd: an
- * installed one, the one that `npm test` unpacked, or what `ETCD` names.
+ * installed one, the one that `npm test -- --all` unpacked, or what `ETCD` names.
  */
 
 import { PutRequest, RangeRequest, StatusRequest } from '#api/gen/rpc.ts';

@@ -1,6 +1,6 @@
 /**
- * The real etcd and etcdctl programs of this machine: named by `ETCD`, installed, or unpacked by `npm test`
- * (`tools/debian.mjs`).
+ * The real etcd and etcdctl programs of this machine: named by `ETCD`, installed, or unpacked by `npm test -- --all`
+ * (`tools/install/etcd.mjs`).
  */
 
 import { spawnSync } from 'node:child_process';
@@ -8,7 +8,7 @@ import type { Prerequisite } from '#kernel/testing/skip.ts';
 
 /** Tests run with each of these, and are skipped for one that is missing. */
 const WANTED = ['3.4.23', '3.5.16'];
-const UNPACKED = ['etcd-server', 'etcd-3.5.16'].map((name) => `${process.cwd()}/node_modules/.cache/${name}/usr/bin/etcd`);
+const UNPACKED = ['etcd-3.4.23', 'etcd-3.5.16'].map((name) => `${process.cwd()}/node_modules/.cache/${name}/usr/bin/etcd`);
 const SERVERS = [process.env['ETCD'] ?? [], 'etcd', UNPACKED].flat();
 
 export interface Release extends Prerequisite {

@@ -1,0 +1,90 @@
+/** The stages of `npm test`, and the tiers that run them. */
+import { spawnSync } from 'node:child_process';
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { ROOT } from '../setup.mjs';
+import { playwrightReport, vitestReport } from './reports.mjs';
+
+/**
+ * @typedef {object} Stage
+ * @property {string} name
+ * @property {string[]} tiers any of `quick`, `default` and `all`
+ * @property {string[][]} steps npm scripts with their arguments; the stage stops at the first that fails
+ * @property {Record<string, string>} [env]
+ * @property {Record<string, string>} [envBesideBrowser] added to `env` if the run includes the long `browser` stage
+ * @property {{ file: string, read: (json: any) => import('./reports.mjs').Count }} [report] if it has tests to count
+ * @property {string[]} [needs] programs that it uses; see `tools/install/extras.mjs`
+ * @property {number} [priority] Stages with the same priority run in order, in parallel with those of other priorities.
+ *   Stages that mostly wait for a cluster keep the normal priority, so that they are not starved.
+ * @property {() => string | undefined} [skipReason]
+ */
+
+const EVERY_TIER = ['quick', 'default', 'all'];
+const DEFAULT_AND_ALL = ['default', 'all'];
+
+/** A priority for Node's `os.setPriority`, chosen so that the unit and browser tests end at about the same time. */
+const LOW = 2;
+/** Short checks fill the gaps in which a core would be idle. */
+const LOWEST = 10;
+
+/** The browser tests that `npm test` runs without `--all`. */
+export const MAIN_BROWSER_TESTS = ['e2e/visual/', 'e2e/stage/journeys.test.ts'];
+
+const reportFile = (name) => join(ROOT, 'reports', `${name.replaceAll(' ', '-')}.json`);
+
+/** @param {string} name @param {string[]} args for Playwright */
+function playwrightStage(name, args) {
+  const file = reportFile(name);
+  return {
+    name,
+    steps: [['e2e', ...args, '--reporter=list,json']],
+    report: { file, read: playwrightReport },
+    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: file },
+  };
+}
+
+/** @param {string} name @param {string} project one in `tools/testing/vitest-config.ts` */
+function vitestStage(name, project) {
+  const file = reportFile(name);
+  return {
+    name,
+    steps: [
+      ['unit', `--project=${project}`, '--reporter=default', '--reporter=./tools/runner/vitest-reporter.mjs', `--outputFile=${file}`],
+    ],
+    report: { file, read: vitestReport },
+  };
+}
+
+/** @type {Stage[]} */
+export const STAGES = [
+  { name: 'build', tiers: DEFAULT_AND_ALL, steps: [['build'], ['size']] },
+  { name: 'lint', tiers: EVERY_TIER, steps: [['lint']], priority: LOWEST },
+  { name: 'format', tiers: DEFAULT_AND_ALL, steps: [['format:check']], priority: LOWEST },
+  // Each additional checker would recompute the shared types. tsc is a Go program, and collects garbage too eagerly.
+  { name: 'types and layers', tiers: EVERY_TIER, steps: [['typecheck', '--checkers', '1']], env: { GOGC: '400' }, priority: LOWEST },
+  { name: 'dead code', tiers: DEFAULT_AND_ALL, steps: [['dead-code']], priority: LOWEST },
+  { name: 'lock file', tiers: DEFAULT_AND_ALL, steps: [['lock', '--check']], priority: LOWEST },
+  { name: 'conformance list', tiers: DEFAULT_AND_ALL, steps: [['conformance-list']], priority: LOWEST },
+  { ...vitestStage('fast unit', 'unit'), tiers: ['quick'], env: { SKIP_SLOW_TESTS: '1' } },
+  {
+    ...vitestStage('unit', 'unit'),
+    tiers: DEFAULT_AND_ALL,
+    priority: LOW,
+    // Each worker spends a minute loading and optimizing the engine, so more workers than free cores only add work.
+    envBesideBrowser: { VITEST_MAX_WORKERS: String(Math.ceil(availableParallelism() / 2)) },
+  },
+  {
+    name: 'package',
+    tiers: ['all'],
+    steps: [['try-package']],
+    skipReason: () => (spawnSync('git', ['--version']).status === 0 ? undefined : 'git is not installed'),
+  },
+  { ...vitestStage('sockets', 'sockets'), tiers: ['all'], needs: ['etcd', 'clients'] },
+  {
+    ...playwrightStage('engines', ['--config', 'e2e/engines/playwright.config.ts']),
+    tiers: ['all'],
+    needs: ['chromium', 'firefox', 'webkit'],
+  },
+  { ...playwrightStage('main browser', MAIN_BROWSER_TESTS), tiers: ['default'], needs: ['chromium'] },
+  { ...playwrightStage('browser', []), tiers: ['all'], needs: ['chromium', 'etcd', 'clients'] },
+];
