@@ -1,4 +1,4 @@
-# Verifies every pull request and every push; publishes the site from main.
+# Tests every pull request and push, and deploys main to GitHub Pages.
 name: verify
 
 on:
@@ -9,14 +9,19 @@ on:
 
 concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
-  cancel-in-progress: true
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 permissions:
   contents: read
 
 jobs:
-  verify:
-    runs-on: ubuntu-latest
+  test:
+    name: npm test (${{ matrix.os }})
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
@@ -24,29 +29,51 @@ jobs:
         with:
           node-version: 20
           cache: npm
-      - run: .ci/run
-        env:
-          SITE_URL: https://${{ github.repository_owner }}.github.io/${{ github.event.repository.name }}/
-      - name: Zip of the site
-        run: npm run zip
+      - run: npm test
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: results-${{ matrix.os }}
+          path: |
+            reports
+            test-results
+
+  verify:
+    runs-on: ubuntu-latest
+    # Debian has the etcd releases that the tests compare with, and the browser that made the screenshots.
+    container:
+      image: node:20-bookworm
+      options: --init --ipc=host
+    timeout-minutes: 60
+    env:
+      SITE_URL: https://${{ github.repository_owner }}.github.io/${{ github.event.repository.name }}/
+    steps:
+      - uses: actions/checkout@v4
+      # The container runs as root, but the runner owns the checkout and the home directory.
+      - name: Take ownership of the checkout
+        run: chown -R root:root "$GITHUB_WORKSPACE" "$HOME"
+      - name: npm test -- --all
+        run: .ci/run --strict
+      - run: npm run zip
       - uses: actions/upload-artifact@v4
         with:
           name: etcd-playground
           path: reports/etcd-playground.zip
           if-no-files-found: error
-      - uses: actions/upload-artifact@v4
-        if: failure()
-        with:
-          name: browser-test-results
-          path: test-results
-          if-no-files-found: ignore
       - uses: actions/upload-pages-artifact@v3
         if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
         with:
           path: dist
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: results-all
+          path: |
+            reports
+            test-results
 
   publish:
-    needs: verify
+    needs: [test, verify]
     if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
     runs-on: ubuntu-latest
     permissions:
