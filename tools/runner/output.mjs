@@ -10,7 +10,7 @@ const indent = (lines) => lines.map((line) => `    ${line}`.trimEnd()).join('\n'
 export function formatFailure({ name, message }) {
   const lines = stripVTControlCharacters(message)
     .split(/\r?\n/)
-    .filter((line) => line.trim() !== '' && !/^\s*at .*(?:node_modules|node:internal)/.test(line));
+    .filter((line) => line.trim() !== '' && !/^\s*at .*(?:node_modules|node:internal|<anonymous>\)$)/.test(line));
   return `  ✗ ${name}\n${indent([...lines.slice(0, LINES_PER_FAILURE), ...(lines.length > LINES_PER_FAILURE ? ['…'] : [])])}`;
 }
 
