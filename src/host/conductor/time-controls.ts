@@ -38,6 +38,7 @@ export function timeControls(session: Session): TimeControls {
         session.halt(run);
         await playStep(run, size, session.stops);
         run.keepPresent();
+        if (travel.whole.arrive(run)) session.updates.tapeChanged();
       }),
     seek: (at) => look((run, lookNumber) => travel.look(run, at, lookNumber)),
     stepBack: (size) => look((run, lookNumber) => travel.lookBack(run, size, lookNumber)),

@@ -51,6 +51,8 @@ export class TimeTravel {
   /** The present branch up to its head. */
   readonly whole = new WholeBranch(() => this.looking);
   #replica: LiveRun | undefined;
+  /** The past of a shared run that has been opened but not yet looked at. */
+  #unseenPast: Past | undefined;
   readonly #askedInstant = new AskedInstant();
   #looking = false;
   /** Where the run began: nothing before it ever was. */
@@ -166,6 +168,7 @@ export class TimeTravel {
    */
   async learnGiven(run: LiveRun, head: number): Promise<string | undefined> {
     const { past, branches } = this;
+    this.#unseenPast = past;
     const whole = await replayTo(head, this.#replay(run, { isStale: () => branches !== this.branches }));
     if (whole === undefined) return undefined;
     const trace = whole.world.traceHash().hash;
@@ -235,7 +238,11 @@ export class TimeTravel {
       onDiffers: this.#onDiffers,
     });
     const until = Math.min(now, this.whole.headOf(run));
-    const found = await replayTo(until, replay);
+    // learnGiven adds checkpoints concurrently, and a replay from one of them knows less about earlier events. Start
+    // the first look from the beginning, so that a link shows the same page on fast and slow machines.
+    const isFirstLook = this.#unseenPast === this.past && this.whole.recordedHead >= 0;
+    this.#unseenPast = undefined;
+    const found = await replayTo(until, { ...replay, startBy: isFirstLook ? this.#earliest : undefined });
     if (found === undefined) return;
     this.#replica = found;
     this.#looking = true;

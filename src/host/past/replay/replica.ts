@@ -67,6 +67,8 @@ export interface Replay {
   readonly past: Past;
   /** A replica of the same branch that may be played on. */
   readonly known: LiveRun | undefined;
+  /** Ignores checkpoints after this instant (virtual µs). */
+  readonly startBy?: number | undefined;
   /** Somebody wants something else by now. Asked once after each turn. */
   readonly isStale: () => boolean;
   /** Somebody waits for it, if nothing else is said. */
@@ -98,9 +100,10 @@ export async function proveGap({ from, to }: { readonly from: number; readonly t
 /** The run at `at` (virtual µs): all instants up to and with it played. Undefined if it got stale on the way. */
 export async function replayTo(at: number, replay: Replay): Promise<LiveRun | undefined> {
   const { environment, spec, past, known } = replay;
-  const base = past.times.findLast((time) => time <= at) ?? -1;
+  const start = Math.min(at, replay.startBy ?? at);
+  const base = past.times.findLast((time) => time <= start) ?? -1;
   const goesOn = known !== undefined && known.playhead <= at && known.played >= base;
-  return playOn(goesOn ? known : await replicaAt(environment, spec, past.nearest(at)), at, replay);
+  return playOn(goesOn ? known : await replicaAt(environment, spec, past.nearest(start)), at, replay);
 }
 
 /**
