@@ -24,6 +24,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/host/workers/members.test.ts',
   'src/host/past/replay/filler.test.ts',
   'src/checker/raft/decisions.test.ts',
+  'src/host/past/same-safety.test.ts',
   'src/cli/incident/several-faults.test.ts',
   'src/checker/promises/planted-faults.test.ts',
   'src/host/data/data.test.ts',
