@@ -139,13 +139,18 @@ export class Session {
     this.updates.begin();
     this.#failed = false;
     this.#playing = !run.paused;
+    const given = this.#given;
+    this.#given = undefined;
+    // Otherwise a paused link would play until the page's seek arrives, and could overshoot on a slow machine.
+    if (given?.head !== undefined && given.view['time'] === 'stands') {
+      this.halt(run);
+      run.keepPresent();
+    }
     this.playback.reset();
     this.#checkpoints.reset(run, this.travel.past);
     this.travel.whole.arrive(run);
     this.updates.showAnew();
     await this.breakpoints.meet(run);
-    const given = this.#given;
-    this.#given = undefined;
     if (given === undefined) return;
     this.updates.opened(given.view);
     void this.#checkGiven(given, run);

@@ -40,3 +40,14 @@ it('extends the timeline when stepping past the end of the shared run', async ()
   expect(page.leader).toBeDefined();
   expect(page.tape).toContainEqual(expect.objectContaining({ type: 'mark', kind: 'leader' }));
 });
+
+it('does not play a paused link while it waits for the seek', async () => {
+  const sharer = await new Page(new FakeStorage()).boot();
+  await sharer.run('sleep 0.1');
+  await sharer.conductor.step('event');
+  await sharer.until(() => !sharer.frame.playing, SECOND);
+  const { fragment } = await sharer.conductor.share({ at: String(sharer.frame.now), time: 'stands' });
+
+  const page = await new Page(new FakeStorage()).boot(fragment);
+  expect(page.frame).toMatchObject({ playing: false, now: 0 });
+});
