@@ -232,23 +232,9 @@ test.describe('history', () => {
     await page.getByRole('searchbox', { name: 'Key or text' }).fill('');
     await page.getByLabel('Messages shown').selectOption({ label: 'clients' });
     await expect.poll(() => diagram.locator('.flight-append:not(.flight-other)').count()).toBe(0);
-    const label = (): Promise<string | null> => diagram.getByRole('img').getAttribute('aria-label');
-    // All of a short run is seen at first, and then there is nowhere to go.
-    const whole = await label();
-    await diagram.focus();
-    for (let n = 0; n < 3; n++) await page.keyboard.press('+');
-    await expect.poll(label).not.toBe(whole);
-    const first = await label();
-    await page.keyboard.press('ArrowLeft');
-    await expect.poll(label).not.toBe(first);
-    await page.getByRole('button', { name: 'Follow', exact: true }).click();
-    await expect.poll(label).toBe(first);
-    await page.mouse.move(700, 400);
-    await page.mouse.wheel(0, -400);
-    await expect.poll(label).not.toBe(first);
 
+    // Choose before zooming in, which may leave only the idle time between the put and the pause in view.
     // Lines overlap, so click one that is on top at its midpoint.
-    await page.getByRole('button', { name: 'Follow', exact: true }).click();
     await playground.drawn();
     const target = await diagram.evaluate((root) =>
       [...root.querySelectorAll('.flight-hit')]
@@ -264,6 +250,21 @@ test.describe('history', () => {
     await page.mouse.click(target.x, target.y);
     await page.mouse.move(0, 0);
     await expect(diagram.locator('.flight-selected')).toHaveAttribute('data-flight', target.id);
+
+    const label = (): Promise<string | null> => diagram.getByRole('img').getAttribute('aria-label');
+    // All of a short run is seen at first, and then there is nowhere to go.
+    const whole = await label();
+    await diagram.focus();
+    for (let n = 0; n < 3; n++) await page.keyboard.press('+');
+    await expect.poll(label).not.toBe(whole);
+    const first = await label();
+    await page.keyboard.press('ArrowLeft');
+    await expect.poll(label).not.toBe(first);
+    await page.getByRole('button', { name: 'Follow', exact: true }).click();
+    await expect.poll(label).toBe(first);
+    await page.mouse.move(700, 400);
+    await page.mouse.wheel(0, -400);
+    await expect.poll(label).not.toBe(first);
   });
 
   test('a long log is scrolled back to entries that no frame carries', async ({ playground, page }) => {
