@@ -48,10 +48,16 @@ interface Memory {
   readonly operations: Operations;
 }
 
+interface LogEnd {
+  readonly incarnation: number;
+  readonly lastIndex: number;
+  readonly lastTerm: number;
+}
+
 interface State {
   readonly checks: SavedLiveChecks;
   readonly logs: SavedMap;
-  readonly logEnds: readonly (readonly [number, string])[];
+  readonly logEnds: readonly (readonly [number, LogEnd])[];
   readonly nextLogsAt: number;
 }
 
@@ -68,8 +74,8 @@ export class SafetyWatch {
   readonly #checks: LiveChecks;
   readonly #logs: LogCells;
   readonly #world: () => World | undefined;
-  /** Identifies the end of each member's log when it was last read. */
-  readonly #logEnds = new Map<number, string>();
+  /** The end of each member's log when it was last read. */
+  readonly #logEnds = new Map<number, LogEnd>();
   #nextLogsAt = 0;
 
   /** @param from the result of {@link save}, and the virtual µs of its checkpoint */
@@ -151,15 +157,18 @@ export class SafetyWatch {
     return (this.#world()?.core.slots ?? []).flatMap((slot): readonly LogRead[] => {
       const { actor, name, cluster, incarnation, status } = slot;
       if (status === undefined || !isRunning(slot)) return [];
-      const end = `${incarnation}/${status.lastIndex}/${status.lastTerm}`;
-      if (this.#logEnds.get(actor) === end) return [];
-      this.#logEnds.set(actor, end);
-      const from = Math.max(status.firstIndex, status.lastIndex - CELLS_MAX + 1);
+      const { firstIndex, lastIndex, lastTerm } = status;
+      const known = this.#logEnds.get(actor);
+      // Within a term a log only grows, so the entries before its previous end need no second look.
+      const hasOnlyGrown = known?.incarnation === incarnation && known.lastTerm === lastTerm && known.lastIndex <= lastIndex;
+      if (hasOnlyGrown && known.lastIndex === lastIndex) return [];
+      this.#logEnds.set(actor, { incarnation, lastIndex, lastTerm });
+      const from = Math.max(firstIndex, lastIndex - CELLS_MAX + 1, hasOnlyGrown ? known.lastIndex : 0);
       const check = (answer: Plain): void => {
         const log = answer as unknown as LogAnswer | undefined; // the member's answer to a `log` question
         if (log !== undefined) this.lookAtLog(at, name, cluster?.id ?? '', log.cells);
       };
-      return [{ actor, question: { type: 'log', from, to: status.lastIndex }, check }];
+      return [{ actor, question: { type: 'log', from, to: lastIndex }, check }];
     });
   }
 
