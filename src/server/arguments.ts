@@ -82,9 +82,9 @@ function whole(name: string, text: string | undefined, min: number, max: number)
   return value;
 }
 
-function endpointsOf(text: string): readonly string[] {
+function endpointsOf(text: string, { cacert, cert, key }: NonNullable<SiteArguments['access']>): readonly string[] {
   try {
-    return readEndpoints(text);
+    return readEndpoints(text, { ca: cacert, cert, key });
   } catch (error) {
     throw new UsageError(`--attach: ${error instanceof Error ? error.message : String(error)}`);
   }
@@ -111,7 +111,7 @@ export function readArguments(args: readonly string[]): Arguments {
       const [extra = command[0]] = positionals;
       if (extra !== undefined) throw new UsageError(`${JSON.stringify(extra)}: files and commands need --headless`);
       const host = values.host ?? '127.0.0.1';
-      const attach = values.attach === undefined ? undefined : endpointsOf(values.attach);
+      const attach = values.attach === undefined ? undefined : endpointsOf(values.attach, values);
       if (attach !== undefined && !LOCAL.includes(host))
         throw new UsageError('--attach shows a real cluster to this machine alone: leave out --host');
       const accessFlag = Object.keys(ACCESS).find((name) => Object.hasOwn(values, name));

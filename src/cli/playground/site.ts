@@ -78,7 +78,7 @@ function readerFor({ endpoints, user, password, ca, cert, key }: AttachQuery, ma
   const pem = (text: string): Buffer | undefined => (text === '' ? undefined : Buffer.from(text));
   const access = { ca: pem(ca), cert: pem(cert), key: pem(key) };
   createSecureContext(access);
-  return readerFrom(readEndpoints(endpoints), access, user === '' ? undefined : { name: user, password }, mayWrite);
+  return readerFrom(readEndpoints(endpoints, { ca, cert, key }), access, user === '' ? undefined : { name: user, password }, mayWrite);
 }
 
 /** What the user can do with the page. */

@@ -33,6 +33,14 @@ describe('the command line', () => {
     });
   });
 
+  it.each([[['--cacert', 'x']], [['--cert', 'y', '--key', 'z']]])('never connects without TLS when given %j', (flags) => {
+    expect(readArguments(['--attach', 'a:1,https://b:2', ...flags])).toMatchObject({ attach: ['https://a:1', 'https://b:2'] });
+    expect(readArguments(['--attach', 'a:1,HTTP://b:2', ...flags])).toMatchObject({
+      type: 'error',
+      message: expect.stringContaining('"HTTP://b:2" is unencrypted'),
+    });
+  });
+
   it.each([
     [['--user', 'root'], '--user needs --attach'],
     [['--attach', 'a:1', '--cert', 'x'], '--cert and --key need each other'],

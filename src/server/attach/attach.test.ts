@@ -137,6 +137,8 @@ describe('the page of a real cluster', () => {
     expect(await attach('known', {})).toEqual([400, 'not understood\n']);
     const refused = JSON.parse((await attach('known', { ...query, endpoints: 'ftp://a' }))[1]) as AttachAnswer;
     expect(refused).toMatchObject({ type: 'error', problem: 'address' });
+    const unencrypted = JSON.parse((await attach('known', { ...query, ca: 'a certificate' }))[1]) as AttachAnswer;
+    expect(unencrypted).toMatchObject({ type: 'error', problem: 'address', detail: expect.stringContaining('is unencrypted') });
     const given = JSON.parse((await attach('known', query))[1]) as AttachAnswer;
     if (given.type !== 'ok') throw new Error(given.problem);
     const [status, text] = await ask(`${site}${ATTACHED_PATH}?secret=${given.secret}`, { origin: site });

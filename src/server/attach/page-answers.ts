@@ -127,7 +127,7 @@ export class AttachedAnswers {
     if (query === undefined || this.#attaching === undefined) return undefined;
     const detailOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
     try {
-      readEndpoints(query.endpoints);
+      readEndpoints(query.endpoints, query);
     } catch (error) {
       return { type: 'error', problem: 'address', detail: detailOf(error) };
     }
