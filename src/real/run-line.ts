@@ -32,6 +32,11 @@ export function runLine(reader: RealClusterReader, { line, agreed }: LineQuery):
   const words = read.tokens.flatMap((token) => (token.type === 'word' ? [token.text] : []));
   if (words.length < read.tokens.length || words[0] !== 'etcdctl')
     return Promise.resolve(failure('etcd-playground: a real cluster is sent single commands of etcdctl'));
+  // Words are strings, so such a byte would be encoded as UTF-8 and the request would name a different key.
+  if (line.includes("$'") && /\\x[89a-f][0-9a-f]/i.test(line))
+    return Promise.resolve(
+      failure('etcd-playground: bytes from \\x80 up cannot be sent from the page. Run this command in your own shell.'),
+    );
   return new LineRun(reader, agreed).run(words);
 }
 
