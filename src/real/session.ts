@@ -3,6 +3,7 @@
  * alone.
  */
 
+import { ERRORS } from '#api/errors.ts';
 import type { AskGateway, GatewayAnswer, GatewayQuestion } from '#real/gateway.ts';
 import { authenticateAnswer, readAnswer } from '#real/gateway-answers.ts';
 import { isReadingPath } from '#real/reading.ts';
@@ -15,8 +16,11 @@ export interface User {
 /** Delay after a refused sign-in, so that a wrong password is not sent with every poll. */
 const RETRY_MILLIS = 30_000;
 const SIGN_IN_MILLIS = 5000;
-/** A token ends with the member that gave it, or when it is not used for some minutes. */
-const TOKEN_EXPIRED = /invalid auth token|user name is empty|old revision/;
+/** A simple token expires when it is idle or its member restarts. A JWT expires with any change to users or roles. */
+const TOKEN_ERRORS = [ERRORS.InvalidAuthToken, ERRORS.UserEmpty, ERRORS.AuthOldRevision];
+/** Matched without the prefix, since etcd can also pass on the auth store's own errors. */
+const TOKEN_TEXTS = [...TOKEN_ERRORS.map(({ message }) => message.replace('etcdserver: ', '')), 'auth: revision in header is old'];
+const isTokenExpired = (detail: string): boolean => TOKEN_TEXTS.some((text) => detail.includes(text));
 const AUTH_DISABLED = /authentication is not enabled/;
 
 type SignedIn = { readonly token: string | undefined } | { readonly refused: GatewayAnswer };
@@ -48,7 +52,7 @@ export class Session {
     const signedIn = await this.#signIn(url);
     if ('refused' in signedIn) return signedIn.refused;
     const answer = await this.#ask({ url, path, body, token: signedIn.token, millis, until });
-    if (this.#user === undefined || answer.type === 'ok' || !TOKEN_EXPIRED.test(answer.detail)) return answer;
+    if (this.#user === undefined || answer.type === 'ok' || !isTokenExpired(answer.detail)) return answer;
     this.#signedIn.delete(url);
     const again = await this.#signIn(url);
     return 'refused' in again ? again.refused : this.#ask({ url, path, body, token: again.token, millis, until });
