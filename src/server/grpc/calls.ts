@@ -29,13 +29,16 @@ export const statusText = (message: string): string =>
 export function serveGrpc(session: ServerHttp2Session, connection: Connection): void {
   session.on('error', () => session.destroy()); // a client that breaks the protocol, or has gone
   const pings = new PingLimit();
-  let open = 0;
+  const open = new Set<ServerHttp2Stream>();
   session.on('ping', () => {
-    if (pings.record(performance.now(), open)) closeForTooManyPings(session);
+    // grpc-go pings throughout a large response to size its flow-control window. Go's server forgives a ping after
+    // every DATA frame, but Node reports only the end of a whole write.
+    if ([...open].some((stream) => stream.writableLength > 0)) pings.reset();
+    if (pings.record(performance.now(), open.size)) closeForTooManyPings(session);
   });
   session.on('stream', (stream, headers) => {
-    open++;
-    stream.on('close', () => open--);
+    open.add(stream);
+    stream.on('close', () => open.delete(stream));
     new GrpcCall(stream, headers, connection, () => pings.reset());
   });
 }
@@ -164,7 +167,10 @@ class GrpcCall {
     }
     const { length } = event.body;
     const frame = this.#isGzip ? frameMessage(gzipSync(event.body), true) : frameMessage(event.body);
-    this.#stream.write(frame, () => this.#call?.take(length));
+    this.#stream.write(frame, () => {
+      this.#answered();
+      this.#call?.take(length);
+    });
   }
 
   #head(status: number): OutgoingHttpHeaders {

@@ -150,6 +150,22 @@ describe('gRPC', () => {
     expect([code, text.toString()]).toEqual([11, 'too_many_pings']);
   });
 
+  it('accepts pings while it sends a large response, as Go clients need', async () => {
+    const client = new GrpcClient(endpoint);
+    const [key, value] = [utf8('large'), new Uint8Array(1_000_000).fill(120)];
+    await client.ask(KVService.Put, { ...PutRequest.decode(EMPTY_BYTES), key, value });
+    const call = client.open(KVService.Range);
+    call.stream.pause();
+    call.send({ ...RangeRequest.decode(EMPTY_BYTES), key });
+    call.stream.end();
+    await once(call.stream, 'response');
+    for (let sent = 0; sent < 10; sent++) await new Promise((resolve) => client.session.ping(resolve));
+    call.stream.resume();
+    const { status, messages } = await call.ended;
+    client.close();
+    expect([status, messages[0]?.kvs[0]?.value.length]).toEqual([0, value.length]);
+  });
+
   it('takes many large values at once from one connection', async () => {
     const client = new GrpcClient(endpoint);
     const put = (i: number): PutRequest => ({
