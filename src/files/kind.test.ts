@@ -58,3 +58,9 @@ describe('what a file is', () => {
     expect(whatIs(utf8(''))).toEqual({ type: 'problem', problem: { type: 'empty' } });
   });
 });
+
+// With a pattern that backtracks, these never finish.
+it.each(['\n', ' \t\n', '\r\n', '\n\n# note\n'])('detects the type after a thousand lines of %j', (line) => {
+  const texts = ['etcdctl put a 1\n', 'lesson: A\n', 'data-dir: /var/lib/etcd\n', '[{"type": "invoke", "process": 1}]', 'hello\n'];
+  expect(texts.map((text) => kindOf(line.repeat(1000) + text))).toEqual(['script', 'lesson', 'configuration', 'history', 'script']);
+});

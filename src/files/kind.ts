@@ -67,10 +67,10 @@ const MARKS: readonly { readonly kind: OtherKind; readonly at?: number; readonly
 
 /** How a script begins: what its further lines write into files says nothing about it. */
 const SCRIPT =
-  /^(?:\s*(?:#.*)?\n)*\s*(?:[@&]\S+ +|at \S+ *: *)*(?:play|etcdctl|etcdutl|etcd|curl|export|cat|echo|printf|for|while|if|sleep|mkdir|cd)\s/;
+  /^(?:\s|#.*\n)*(?:[@&]\S+ +|at \S+ *: *)*(?:play|etcdctl|etcdutl|etcd|curl|export|cat|echo|printf|for|while|if|sleep|mkdir|cd)\s/;
 
 /** A lesson is a scenario whose first word says so. */
-const LESSON = /^(?:\s*(?:#.*)?\n)*\s*lesson:/;
+const LESSON = /^(?:\s|#.*\n)*lesson:/;
 
 /** What tells the kind of a text, in its first lines. The first that fits decides. */
 const TEXTS: readonly { readonly kind: OtherKind; readonly looks: RegExp }[] = [
@@ -80,7 +80,7 @@ const TEXTS: readonly { readonly kind: OtherKind; readonly looks: RegExp }[] = [
   { kind: 'history', looks: /:type +[:"](?:invoke|ok|fail|info)\b/ },
   { kind: 'history', looks: /(?:^|\s)(?:\d+|:nemesis)\s+:(?:invoke|ok|fail|info)\s+:[\w-]+/m },
   { kind: 'history', looks: /^(?:INFO|WARN|ERROR|DEBUG) .*\bjepsen\b/m },
-  { kind: 'history', looks: /^\s*\[?\s*\{(?=[^}]*"(?:type|op|f)" *: *")(?=[^}]*"(?:process|client)" *:)/m },
+  { kind: 'history', looks: /^[\t ]*(?:\[\s*)?\{(?=[^}]*"(?:type|op|f)" *: *")(?=[^}]*"(?:process|client)" *:)/m },
   // zap of etcd 3.5, and the older capnslog; in front of either there may be what a journal adds.
   // The beginning of each line may be cut off; the last is 3.6's console form.
   { kind: 'member-log', looks: /caller\\?"{1,2} ?: ?\\?"{1,2}[\w-]+\/[\w.-]+\.go:\d+\\?"{1,2},/ },
@@ -88,7 +88,7 @@ const TEXTS: readonly { readonly kind: OtherKind; readonly looks: RegExp }[] = [
   { kind: 'member-log', looks: /\d\d:\d\d:\d\d\.\d+(?:Z|[+-]\d{4})\t(?:debug|info|warn|error|panic|fatal)\t[\w-]+\/[\w.-]+\.go:\d+\t/ },
   { kind: 'member-log', looks: /\{"level":"(?:debug|info|warn|error|panic|fatal)","ts":/ },
   { kind: 'member-log', looks: /\d{4}[-/]\d\d[-/]\d\d \d\d:\d\d:\d\d\.\d+ [DINWEC] \| [\w/]+: / },
-  { kind: 'configuration', looks: /^["\s{]*(?:(?:initial|listen|advertise)-[\w-]+|data-dir)"?\s*:/m },
+  { kind: 'configuration', looks: /^["\t {]*(?:(?:initial|listen|advertise)-[\w-]+|data-dir)"?\s*:/m },
 ];
 
 /** Characters at the beginning that tell what a text is. */
