@@ -85,6 +85,15 @@ test.describe('the stored cluster', () => {
     await expect(again).toContainText('done');
     await expect(again).not.toContainText('gone');
   });
+
+  test('is deleted without touching the caches of other sites on the origin', FRESH_BROWSER, async ({ playground, page }) => {
+    await playground.open();
+    await page.evaluate(async () => void (await Promise.all([caches.open('another-project'), caches.open('etcd-playground-old')])));
+    await page.getByRole('button', { name: 'Help, legend and keys' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Delete all stored data' }).click();
+    await playground.begin(async () => page.getByRole('dialog').getByRole('button', { name: 'Really delete?' }).click());
+    await expect.poll(() => page.evaluate(() => caches.keys())).toEqual(['another-project']);
+  });
 });
 
 test.describe('a browser that keeps nothing', FRESH_BROWSER, () => {

@@ -72,7 +72,8 @@ async function openStorage(scope: string, ended: AbortSignal): Promise<Storage> 
 async function deleteStored(scope: string): Promise<void> {
   await removeRecords(folderOf(scope));
   if (scope !== '') return;
-  for (const name of await caches.keys()) await caches.delete(name);
+  // Other sites may share the origin, as all of an owner's GitHub Pages do. The prefix is set in tools/vite/offline.ts.
+  for (const name of await caches.keys()) if (name.startsWith('etcd-playground-')) await caches.delete(name);
 }
 
 const newWorker = (): WorkerPort => workerPort(new Worker(new URL('./node-worker.ts', import.meta.url), { type: 'module' }));
