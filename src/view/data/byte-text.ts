@@ -44,15 +44,32 @@ export function hexDump(bytes: Bytes): string {
   return lines.join('\n');
 }
 
-/** Laid out with two blanks a level; undefined if it is no object or list in JSON. */
+/** Deeper levels are not indented further, which keeps the output linear in the input. */
+const INDENT_LEVELS_MAX = 100;
+/** A string, an empty object or array, a punctuation mark, or a literal. */
+const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s{}[\],:"]+/g;
+
+/**
+ * Indents a JSON object or array, and returns undefined for anything else. Only whitespace changes: serializing the
+ * parsed value would round large integers and drop duplicate keys.
+ */
 export function prettyJson(bytes: Bytes): string | undefined {
   const text = textOf(bytes);
   if (text === undefined || !/^\s*[[{]/.test(text)) return undefined;
   try {
-    return JSON.stringify(JSON.parse(text), undefined, 2);
+    JSON.parse(text);
   } catch {
     return undefined;
   }
+  let depth = 0;
+  const newLine = (change: number): string => `\n${'  '.repeat(Math.min((depth += change), INDENT_LEVELS_MAX))}`;
+  return Array.from(text.matchAll(JSON_TOKEN), ([token]) => {
+    if (token === '{' || token === '[') return token + newLine(1);
+    if (token === '}' || token === ']') return newLine(-1) + token;
+    if (token === ',') return token + newLine(0);
+    if (token === ':') return ': ';
+    return token.startsWith('"') ? token : token.replace(/\s+/, '');
+  }).join('');
 }
 
 /** Bytes as a key that objects and maps can hold; not for showing. */

@@ -1,4 +1,5 @@
 /** Bytes, keys and transactions as the data views write them. */
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '#kernel/bytes.ts';
 import { hexDump, isPrefix, prettyJson, shellWord, showBytes, showLine, textOf } from '#view/data/byte-text.ts';
@@ -117,5 +118,21 @@ describe('a transaction', () => {
     expect(parseTxnResult('SUCCESS\n\nOK\n')).toEqual({ branch: 'success', text: 'OK' });
     expect(parseTxnResult('FAILURE\n\nk\nv\n')).toEqual({ branch: 'failure', text: 'k\nv' });
     expect(parseTxnResult('Error: etcdserver: request timed out\n')).toBeUndefined();
+  });
+});
+
+describe('formatted JSON', () => {
+  it('keeps large integers, trailing zeros, escapes and duplicate keys', () => {
+    expect(prettyJson(utf8('{"id":7587869165435862017,"price":1.10,"a":"\\u00e9, {","a":[ ]}'))).toBe(
+      '{\n  "id": 7587869165435862017,\n  "price": 1.10,\n  "a": "\\u00e9, {",\n  "a": []\n}',
+    );
+  });
+
+  it('has the layout of JSON.stringify', () => {
+    fc.assert(
+      fc.property(fc.array(fc.jsonValue({ stringUnit: 'grapheme-ascii' })), fc.constantFrom('', '\t'), (value, indent) => {
+        expect(prettyJson(utf8(JSON.stringify(value, undefined, indent)))).toBe(JSON.stringify(value, undefined, 2));
+      }),
+    );
   });
 });
