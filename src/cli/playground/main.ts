@@ -1,20 +1,16 @@
 /** What `etcd-playground` and `npm start` both run. */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { runHeadless } from '#cli/playground/headless.ts';
+import { findPackageFolder } from '#cli/playground/package-folder.ts';
 import { runSite, type PageSource } from '#cli/playground/site.ts';
 import { readArguments, USAGE } from '#server/arguments.ts';
 import { builtFiles } from '#server/page/site.ts';
 
-/** The package's folder, whether this file is a source or built. */
-function packageFolder(): string {
-  let folder = dirname(fileURLToPath(import.meta.url));
-  while (!existsSync(join(folder, 'package.json'))) folder = dirname(folder);
-  return folder;
-}
+const packageFolder = (): string => findPackageFolder(dirname(fileURLToPath(import.meta.url)));
 
 function version(): string {
   const text = readFileSync(join(packageFolder(), 'package.json'), 'utf8');
