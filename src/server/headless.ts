@@ -15,7 +15,7 @@ import { placesOf } from '#sim/outside/places.ts';
 import { simTime } from '#kernel/brand.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { possibleState } from '#sim/scenario/possible.ts';
-import { playScenario, type ScenarioFailure } from '#sim/scenario/scenario.ts';
+import { playScenario, type ScenarioFailure, type ScenarioProgress } from '#sim/scenario/scenario.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import type { World } from '#sim/world/world.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -34,6 +34,8 @@ export interface HeadlessSetup {
 
 export interface HeadlessEnd {
   readonly failure: ScenarioFailure | undefined;
+  /** Where the scenario was, if the cluster was stopped before its end. */
+  readonly unfinished: ScenarioProgress | undefined;
   /** Properties of Raft and etcd that were violated. */
   readonly violations: readonly string[];
   readonly world: World | undefined;
@@ -127,6 +129,7 @@ export class HeadlessCluster {
   async play(played: () => void): Promise<HeadlessEnd> {
     const { text, cluster, print, trace } = this.#setup;
     const { call, member } = this.#seen.listener;
+    let progress: (() => ScenarioProgress) | undefined;
     const end = await this.#clock.play(
       playScenario({
         text,
@@ -146,6 +149,7 @@ export class HeadlessCluster {
         violations: this.#seen.names,
         load: (file, script) => loadScenario(file, script, PROGRAMS),
         possible: possibleState,
+        onStart: (report) => (progress = report),
         ...(trace === undefined ? {} : { trace }),
       }),
     );
@@ -155,7 +159,8 @@ export class HeadlessCluster {
     }
     await this.#ports.close();
     if (this.#portFailure !== undefined) throw this.#portFailure;
-    return { failure: end?.failure, violations: [...new Set(this.#seen.names())], world: this.#world };
+    const unfinished = end === undefined ? progress?.() : undefined;
+    return { failure: end?.failure, unfinished, violations: [...new Set(this.#seen.names())], world: this.#world };
   }
 
   stop(): void {

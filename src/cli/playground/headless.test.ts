@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
 import { runHeadless } from '#cli/playground/headless.ts';
+import { whyUnreadable } from '#cli/playground/run-report.ts';
 import { readArguments } from '#server/arguments.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
@@ -66,6 +67,19 @@ describe('the exit code of a headless cluster', () => {
     expect(said).toContain('expected "something" in the output');
   });
 
+  it.each([
+    [1, `play until 'key "cue" = "go"' --within 1h\nplay kill leader`, 'still waiting for its condition'],
+    [1, 'until false; do\n  sleep 1\ndone\nplay kill leader', 'still waiting for its condition'],
+    [1, 'sleep 3000\netcdctl get a\nexpect b', 'before the expectation on line 4 was checked'],
+    [0, '@3000s play kill leader\nplay until leader', 'Warning: the run ended at this line'],
+    [0, 'sleep 3000\nplay kill leader', 'Warning: the run ended at this line'],
+  ])('is %d if the command ends during %j', async (code, lines, message) => {
+    const file = script('unfinished.play', `play new\n${lines}\n`);
+    expect(await run(file, '--', process.execPath, '-e', '')).toBe(code);
+    expect(said).toContain(`${file}:2: ${lines.split('\n')[0]}\n`);
+    expect(said).toContain(message);
+  });
+
   it('is 1 where a port is taken, and the command is not begun', async () => {
     const taken = createServer();
     await new Promise<void>((resolve) => taken.listen(0, '127.0.0.1', resolve));
@@ -90,4 +104,11 @@ describe('the exit code of a headless cluster', () => {
     // The search reports EACCES if PATH includes a directory that this user cannot read.
     expect(said).toMatch(/cannot run no-such-command: spawn no-such-command (?:ENOENT|EACCES)/);
   });
+});
+
+it('refuses to save a scenario that exceeds the limits of the reader', () => {
+  expect(whyUnreadable('é'.repeat(32 * 1024 * 1024))).toBeUndefined();
+  expect(whyUnreadable('é'.repeat(32 * 1024 * 1024 + 1))).toBe('a scenario file can have at most 64 MiB');
+  expect(whyUnreadable('\n'.repeat(99_999))).toBeUndefined();
+  expect(whyUnreadable('\n'.repeat(100_000))).toBe('a scenario file can have at most 100000 lines');
 });

@@ -1,14 +1,14 @@
 /** `etcd-playground --headless`: the cluster, what is printed of it, the command beside it, and the exit code. */
 
-import { accessSync, closeSync, constants, openSync, existsSync, readFileSync, statSync, writeFileSync, writeSync } from 'node:fs';
+import { accessSync, closeSync, constants, openSync, existsSync, readFileSync, statSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 import { runCommand, SIGNALS, type ChildCommand } from '#cli/playground/child-command.ts';
+import { reportRun } from '#cli/playground/run-report.ts';
 import { readScript } from '#files/script.ts';
-import { runScript } from '#sim/world/script.ts';
 import type { HeadlessArguments } from '#server/arguments.ts';
 import { freeClientPort } from '#server/ports/free-ports.ts';
-import { HeadlessCluster, type HeadlessEnd } from '#server/headless.ts';
+import { HeadlessCluster } from '#server/headless.ts';
 
 const PORTS_NEEDED = 9;
 
@@ -74,7 +74,7 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
     const wasEnded = beside !== undefined && code === undefined && end.failure !== undefined;
     beside?.end();
     if (beside !== undefined) await ready;
-    const isFine = report(given, end, print);
+    const isFine = reportRun(given, text, end, print);
     // The exit code of a command that was killed here does not count.
     return isFine ? (code ?? 0) : wasEnded ? 1 : code || 1;
   } catch (error) {
@@ -84,20 +84,4 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
     for (const signal of Object.keys(SIGNALS)) process.off(signal, stop);
     if (descriptor !== undefined) closeSync(descriptor);
   }
-}
-
-/** Says how the run went; false if something was wrong with it. */
-function report(
-  { file = '', save }: HeadlessArguments,
-  { failure, violations, world }: HeadlessEnd,
-  print: (said: string) => void,
-): boolean {
-  if (failure !== undefined) console.error(`${file}:${failure.line}: ${failure.text}\n  ${failure.message.replaceAll('\n', '\n  ')}`);
-  for (const name of violations) console.error(`violated: ${name}`);
-  if (world !== undefined) print(`trace sha256 ${world.traceHash().hash}\n`);
-  if (save !== undefined && world !== undefined) {
-    if (world.isRecorded) writeFileSync(save, runScript(world));
-    else console.error(`${save} is not written: the run was too long to be recorded`);
-  }
-  return failure === undefined && violations.length === 0;
 }

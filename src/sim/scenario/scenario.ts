@@ -34,6 +34,12 @@ export interface ScenarioEnd {
   readonly failure: ScenarioFailure | undefined;
 }
 
+/** How far a scenario has come. `line` counts from 1. */
+export interface ScenarioProgress {
+  readonly line: number;
+  readonly isWaitingForCondition: boolean;
+}
+
 /** Hears what commands say; `name` is that of `&NAME`, else the client's. */
 export type OutputSink = (name: string, stderr: boolean, data: Bytes) => void;
 
@@ -65,16 +71,19 @@ export interface ScenarioSetup {
   readonly possible?: (file: Bytes) => PossibleState;
   /** The client that runs its programs; `client` if it is not said. */
   readonly client?: string;
+  /** Receives a function that reports the progress, for callers that may stop the scenario early. */
+  readonly onStart?: (progress: () => ScenarioProgress) => void;
 }
 
 /** The shell's exit code for a command that there is not. */
 const NOT_FOUND = 127;
-const LINES_MAX = 100_000;
+export const LINES_MAX = 100_000;
 const COLUMNS = 0;
 
 /** Plays the whole file. */
 export function* playScenario(setup: ScenarioSetup): Steps<ScenarioEnd> {
   const scenario = new Scenario(setup);
+  setup.onStart?.(() => scenario.progress());
   const failure = yield* scenario.play();
   return { world: yield* scenario.world(), failure };
 }
@@ -121,6 +130,8 @@ class Scenario {
   readonly #session: ShellSession;
   #world: World | undefined;
   #at = 0;
+  /** The first line of the current command, which may span several. */
+  #start = 0;
   #nextProcess = 1;
   #last: Finished | undefined;
   /** A line was a command: the file is meant to be played. */
@@ -144,6 +155,10 @@ class Scenario {
       ...(violations === undefined ? {} : { violations }),
       ...(possible === undefined ? {} : { possible }),
     });
+  }
+
+  progress(): ScenarioProgress {
+    return { line: this.#start + 1, isWaitingForCondition: this.#session.waits().some(({ wait }) => wait.type === 'condition') };
   }
 
   /** The world, begun with the defaults if no line did. */
@@ -206,6 +221,7 @@ class Scenario {
         next = supply.type === 'line' ? supply.next : undefined;
       }
       const number = this.#at;
+      this.#start = number;
       const text = this.#lines[number] ?? '';
       const parsed = parseScenarioLine(text);
       const message =
