@@ -32,3 +32,13 @@ function readEndpoint(text: string, usesTls: boolean): string {
     throw new Error(`${JSON.stringify(text)} is unencrypted, but a certificate was given. Use https://, or remove the certificate.`);
   return url.origin;
 }
+
+const hostAndPort = (address: string): string =>
+  address
+    .toLowerCase()
+    .replace(/^https?:\/\//, '')
+    .replace(/\/$/, '')
+    .replace(/^(?:localhost|\[::1\])(?=:|$)/, '127.0.0.1');
+
+/** Compares URLs or `host:port` addresses, ignoring the scheme and the spelling of the loopback address. */
+export const isSameEndpoint = (a: string, b: string): boolean => hostAndPort(a) === hostAndPort(b);

@@ -6,6 +6,7 @@
 import type * as v from 'valibot';
 
 import type { RealCluster, RealEndpoint, RealMember, RealStatus } from '#view/attached.ts';
+import { isSameEndpoint } from '#real/endpoints.ts';
 import type { AskGateway, GatewayAnswer, GatewayTrouble } from '#real/gateway.ts';
 import { membersAnswer, readAnswer, statusAnswer } from '#real/gateway-answers.ts';
 import { Session, type User } from '#real/session.ts';
@@ -79,8 +80,7 @@ export class RealClusterReader {
 
   /** Asks an endpoint by the address that etcdctl has for it: `host:port`, or whole. Undefined if it was not given. */
   askAt(address: string, path: string, body: unknown): Promise<GatewayAnswer> | undefined {
-    const plain = (url: string): string => url.replace(/^https?:\/\//, '').replace(/^localhost:/, '127.0.0.1:');
-    const url = this.#urls.find((one) => one === address) ?? this.#urls.find((one) => plain(one) === plain(address));
+    const url = this.#urls.find((one) => one === address) ?? this.#urls.find((one) => isSameEndpoint(one, address));
     return url === undefined ? undefined : this.#session.ask(url, path, body, REQUEST_TIMEOUT_MILLIS);
   }
 
@@ -145,7 +145,8 @@ export class RealClusterReader {
         peerUrls: member.peerURLs,
         status: own === undefined ? undefined : this.#statusView(own),
         endpoints: this.#urls.filter(
-          (url) => (this.#ids.get(url) ?? '') === member.ID || (!this.#ids.has(url) && member.clientURLs.includes(url)),
+          (url) =>
+            (this.#ids.get(url) ?? '') === member.ID || (!this.#ids.has(url) && member.clientURLs.some((own) => isSameEndpoint(own, url))),
         ),
         alarms: alarms.filter(({ id }) => id === member.ID).map(({ alarm }) => alarm),
       };
