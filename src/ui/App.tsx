@@ -1,6 +1,8 @@
 /** The page: one screen. */
 
 import { lazy, Suspense, useEffect, useRef, type CSSProperties, type JSX } from 'react';
+import { Dialog } from '#ui/Dialog.tsx';
+import { ErrorBoundary, FailureMessage, LazyPart } from '#ui/ErrorBoundary.tsx';
 import { Header } from '#ui/Header.tsx';
 import { HintRow } from '#ui/HintRow.tsx';
 import { LogCard } from '#ui/log/LogCard.tsx';
@@ -60,9 +62,9 @@ function KeysWait(): JSX.Element {
 function Lesson(): JSX.Element | undefined {
   const lesson = useView((state) => state.lesson);
   return lesson === undefined ? undefined : (
-    <Suspense fallback={<div className="card" />}>
+    <LazyPart fallback={<div className="card" />}>
       <LessonPanel lesson={lesson} />
-    </Suspense>
+    </LazyPart>
   );
 }
 
@@ -70,9 +72,9 @@ function Lesson(): JSX.Element | undefined {
 function Taken(): JSX.Element | undefined {
   const isTaken = useView((state) => state.takeover !== undefined && state.lesson === undefined);
   return isTaken ? (
-    <Suspense fallback={<div className="card" />}>
+    <LazyPart fallback={<div className="card" />}>
       <TakeoverPanel />
-    </Suspense>
+    </LazyPart>
   ) : undefined;
 }
 
@@ -103,7 +105,7 @@ function Side(): JSX.Element {
       />
       <Lesson />
       <Taken />
-      <Suspense fallback={<div className="card" />}>
+      <LazyPart fallback={<div className="card" />}>
         {details && <Rail />}
         {both && (
           <Splitter
@@ -116,20 +118,20 @@ function Side(): JSX.Element {
           />
         )}
         {terminal && (
-          <Suspense fallback={<KeysWait />}>
+          <LazyPart fallback={<KeysWait />}>
             <Terminal />
-          </Suspense>
+          </LazyPart>
         )}
-      </Suspense>
+      </LazyPart>
     </div>
   );
 }
 
 function LazyRequestBar(): JSX.Element {
   return (
-    <Suspense fallback={<div className="card request-bar" />}>
+    <LazyPart fallback={<div className="card request-bar" />}>
       <RequestBar />
-    </Suspense>
+    </LazyPart>
   );
 }
 
@@ -164,19 +166,42 @@ function Below(): JSX.Element | undefined {
   );
 }
 
+function FailedDialog(): JSX.Element {
+  return (
+    <Dialog title={useWords().failedPart.title}>
+      <FailureMessage />
+    </Dialog>
+  );
+}
+
 function Overlays(): JSX.Element {
+  const dialog = useView((state) => state.dialog);
+  const menu = useView((state) => state.menu !== undefined);
+  return (
+    <>
+      <ErrorBoundary resetKey={dialog} fallback={<FailedDialog />}>
+        <Dialogs />
+      </ErrorBoundary>
+      {menu && (
+        <LazyPart>
+          <ContextMenu />
+        </LazyPart>
+      )}
+    </>
+  );
+}
+
+function Dialogs(): JSX.Element {
   const dialog = useView((state) => state.dialog);
   const history = useView((state) => state.history);
   const snapshot = useView((state) => state.snapshot);
   const incident = useView((state) => state.incident);
   const compared = useView((state) => state.compared);
-  const menu = useView((state) => state.menu !== undefined);
   return (
-    <Suspense fallback={undefined}>
+    <Suspense>
       {dialog === 'help' && <HelpDialog />}
       {(dialog === 'new' || dialog === 'release') && <NewClusterDialog />}
       {dialog === 'palette' && <Palette />}
-      {menu && <ContextMenu />}
       {dialog === 'breakpoints' && <BreakpointsDialog />}
       {dialog === 'branches' && <BranchesDialog />}
       {dialog === 'compare' && compared !== undefined && <CompareDialog key={compared} branch={compared} />}
@@ -211,13 +236,19 @@ export function App(): JSX.Element {
       <Narrator />
       <main className={side ? 'work work-with-side' : 'work'}>
         <div className="column">
-          <StageCard />
-          <Below />
+          <LazyPart>
+            <StageCard />
+          </LazyPart>
+          <LazyPart>
+            <Below />
+          </LazyPart>
         </div>
         {side && <Side />}
       </main>
       <HintRow />
-      <Foot />
+      <LazyPart>
+        <Foot />
+      </LazyPart>
       <Overlays />
       <WordCard />
     </div>

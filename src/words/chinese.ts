@@ -406,6 +406,11 @@ export const chinese: Catalogue = {
     reload: '刷新',
     openFailed: (reason) => `无法启动集群：${reason}`,
   },
+  failedPart: {
+    title: '出错了',
+    message: '页面的这一部分无法显示。请检查网络连接，然后刷新。',
+    reload: '刷新',
+  },
   help: {
     title: '这是什么',
     about: [

@@ -432,6 +432,11 @@ export const english = {
     reload: 'Reload',
     openFailed: (reason: string): string => `The cluster could not be started: ${reason}`,
   },
+  failedPart: {
+    title: 'Something went wrong',
+    message: 'This part of the page could not be displayed. Check your connection, then reload.',
+    reload: 'Reload',
+  },
   help: {
     title: 'What this is',
     about: [

@@ -1,6 +1,7 @@
 /** The tab of etcd's data; its views are loaded when it is opened first. */
 
-import { lazy, Suspense, type JSX } from 'react';
+import { lazy, type JSX } from 'react';
+import { LazyPart } from '#ui/ErrorBoundary.tsx';
 import { useWords } from '#ui/hooks/playground-context.ts';
 
 const DataViews = lazy(async () => ({ default: (await import('#ui/data/DataViews.tsx')).DataViews }));
@@ -10,9 +11,9 @@ export function DataTab(): JSX.Element {
   return (
     <>
       <h2 className="visually-hidden">{words.panels.data}</h2>
-      <Suspense fallback={<p className="empty scroll">…</p>}>
+      <LazyPart fallback={<p className="empty scroll">…</p>}>
         <DataViews />
-      </Suspense>
+      </LazyPart>
     </>
   );
 }

@@ -3,9 +3,10 @@
  * it, why.
  */
 
-import { lazy, Suspense, useEffect, useRef, useState, type JSX } from 'react';
+import { lazy, useEffect, useRef, useState, type JSX } from 'react';
 import { isOfCourse, type LessonText, type LessonView } from '#view/lesson.ts';
 import { isDefect } from '#view/defects.ts';
+import { LazyPart } from '#ui/ErrorBoundary.tsx';
 import { Answers } from '#ui/lesson/Answers.tsx';
 import { DoneWays, Loss } from '#ui/lesson/DoneWays.tsx';
 import { Poll } from '#ui/lesson/Poll.tsx';
@@ -25,9 +26,9 @@ function Taken(): JSX.Element | undefined {
   const takeover = useView((state) => state.takeover);
   return (
     takeover && (
-      <Suspense>
+      <LazyPart>
         <Turn takeover={takeover} />
-      </Suspense>
+      </LazyPart>
     )
   );
 }

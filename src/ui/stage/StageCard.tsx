@@ -1,7 +1,8 @@
 /** The card of the stage: the drawing, its tools and legend, and the card of the chosen member. */
 
-import { lazy, Suspense, useEffect, useMemo, useRef, type JSX } from 'react';
+import { lazy, useEffect, useMemo, useRef, type JSX } from 'react';
 import { selectedMember } from '#view/selection.ts';
+import { LazyPart } from '#ui/ErrorBoundary.tsx';
 import { CommandButton } from '#ui/commands/CommandButton.tsx';
 import { Legend } from '#ui/stage/Legend.tsx';
 import { MemberCard } from '#ui/member/MemberCard.tsx';
@@ -145,14 +146,14 @@ export function StageCard(): JSX.Element {
           {scene === undefined && <p className="stage-empty">{words.loading}</p>}
           {scene !== undefined && view === 'ring' && <Stage scene={scene} />}
           {scene !== undefined && view === 'table' && (
-            <Suspense fallback={undefined}>
+            <LazyPart>
               <RingTable />
-            </Suspense>
+            </LazyPart>
           )}
           {scene !== undefined && view === 'time' && (
-            <Suspense fallback={undefined}>
+            <LazyPart>
               <SpaceTime size={size} />
-            </Suspense>
+            </LazyPart>
           )}
           <div className="one-row stage-top">
             {choosing === undefined ? <Tools /> : !bare && <ChoosingBar chosen={choosing} />}
