@@ -1,4 +1,4 @@
-import type { PreferenceStorage } from '#store/preferences.ts';
+import type { PreferenceStorage } from '#store/saved/preferences.ts';
 
 /** The browser's localStorage, or undefined where the browser refuses it. */
 export function localPreferences(): PreferenceStorage | undefined {

@@ -8,8 +8,9 @@ import type { DataSource } from '#view/data/data.ts';
 import { createActions, type Actions } from '#store/actions/actions.ts';
 import type { Environment, Tools } from '#store/actions/tools.ts';
 import { simulatedSource } from '#store/actions/data-actions.ts';
-import { readProgress, writeProgress } from '#store/course-progress.ts';
-import { languageFor, readPreferences, writePreferences } from '#store/preferences.ts';
+import { mergeProgress, readProgress, writeProgress } from '#store/saved/course-progress.ts';
+import { mergeChanges } from '#store/saved/merge-changes.ts';
+import { languageFor, readPreferences, writePreferences } from '#store/saved/preferences.ts';
 import { followRelated } from '#store/actions/related-events.ts';
 import { firstState, type PlaygroundState } from '#store/state.ts';
 import { withClick } from '#store/terminal/terminal-tabs.ts';
@@ -61,8 +62,9 @@ export function createPlayground(env: Environment): Playground {
   const tools = createTools(env);
   const { store, clock } = tools;
   store.subscribe((state, before) => {
-    if (state.preferences !== before.preferences) writePreferences(env.storage, state.preferences);
-    if (state.course !== before.course) writeProgress(env.storage, state.course);
+    if (state.preferences !== before.preferences)
+      writePreferences(env.storage, mergeChanges(readPreferences(env.storage), before.preferences, state.preferences));
+    if (state.course !== before.course) writeProgress(env.storage, mergeProgress(readProgress(env.storage), before.course, state.course));
   });
   followRelated(tools);
   return { store, clock, actions: createActions(tools), source: simulatedSource(env.conductor) };

@@ -1,9 +1,9 @@
 /** A link's look at a run. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_PREFERENCES } from '#store/preferences.ts';
+import { DEFAULT_PREFERENCES } from '#store/saved/preferences.ts';
 import { readView, viewOf } from '#store/shared-view.ts';
-import { NO_PROGRESS } from '#store/course-progress.ts';
+import { NO_PROGRESS } from '#store/saved/course-progress.ts';
 import { firstState } from '#store/state.ts';
 
 describe('how a link looks at a run', () => {

@@ -2,7 +2,7 @@
  * How a page looks at a run, as a link carries it: written by one page, read by another, which trusts nothing of it.
  */
 
-import { RAIL_TABS, type Preferences } from '#store/preferences.ts';
+import { RAIL_TABS, type Preferences } from '#store/saved/preferences.ts';
 import type { PlaygroundState } from '#store/state.ts';
 import type { ViewOptions } from '#view/shared-run.ts';
 

@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { FeedItem } from '#view/feed.ts';
 import { quoteWord } from '#kernel/text/shell-quote.ts';
 import { partitionLine, requestLine } from '#store/command-lines.ts';
-import { languageFor, readPreferences } from '#store/preferences.ts';
+import { languageFor, readPreferences } from '#store/saved/preferences.ts';
 import { FEED_MAX } from '#store/state.ts';
 import { keepUnchanged } from '#store/structural-share.ts';
 import { linesOf, outputText } from '#store/terminal/terminal-history.ts';

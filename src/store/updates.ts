@@ -5,7 +5,7 @@ import type { Frame } from '#view/frame.ts';
 import { isOfCourse, type LessonView } from '#view/lesson.ts';
 import type { Selection } from '#view/selection.ts';
 import type { TakeoverView } from '#view/takeover.ts';
-import { withAnswers, withBeat, type CourseProgress, type FirstAnswers } from '#store/course-progress.ts';
+import { withAnswers, withBeat, type CourseProgress, type FirstAnswers } from '#store/saved/course-progress.ts';
 import { withRunOutput } from '#store/data-state.ts';
 import { withFacts } from '#store/milestones.ts';
 import { FEED_MAX, type NoticeState, type PlaygroundState, type RequestState } from '#store/state.ts';

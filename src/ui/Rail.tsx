@@ -1,7 +1,7 @@
 /** The rail of details: why, one member, its data, what is safe. */
 
 import type { JSX, KeyboardEvent } from 'react';
-import { RAIL_TABS, type RailTab } from '#store/preferences.ts';
+import { RAIL_TABS, type RailTab } from '#store/saved/preferences.ts';
 import { DataTab } from '#ui/data/DataTab.tsx';
 import { MemberTab } from '#ui/member/MemberTab.tsx';
 import { SafetyTab } from '#ui/safety/SafetyTab.tsx';

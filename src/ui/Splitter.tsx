@@ -4,7 +4,7 @@
  */
 
 import { useRef, useState, type JSX, type KeyboardEvent, type PointerEvent } from 'react';
-import type { PanelSizes } from '#store/preferences.ts';
+import type { PanelSizes } from '#store/saved/preferences.ts';
 import { useActions, useView } from '#ui/hooks/playground-context.ts';
 
 const KEY_STEP = 24;

@@ -1,8 +1,8 @@
 /** The course, and the files that are opened beside it. */
 import { describe, expect, it, vi } from 'vitest';
 import type { IncidentAnswer } from '#incident/answer.ts';
-import { NO_PROGRESS } from '#store/course-progress.ts';
-import { progressToFile } from '#store/progress-file.ts';
+import { NO_PROGRESS } from '#store/saved/course-progress.ts';
+import { progressToFile } from '#store/saved/progress-file.ts';
 import type { LessonView } from '#view/lesson.ts';
 import { testPlayground, update, PATIENCE } from '#store/test-playground.ts';
 

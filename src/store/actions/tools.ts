@@ -9,7 +9,7 @@ import type { AttachAnswer, AttachQuery } from '#view/attached.ts';
 import type { Conductor } from '#view/conductor.ts';
 import type { DecidedAnswer, ReplayedRun } from '#view/why/decided.ts';
 import type { SnapshotAnswer } from '#view/data/snapshot.ts';
-import type { Preferences, PreferenceStorage } from '#store/preferences.ts';
+import type { Preferences, PreferenceStorage } from '#store/saved/preferences.ts';
 import type { PlaygroundState } from '#store/state.ts';
 import type { VirtualClock } from '#store/virtual-clock.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import type { Playground } from '#store/playground.ts';
-import type { RailTab } from '#store/preferences.ts';
+import type { RailTab } from '#store/saved/preferences.ts';
 import type { PlaygroundState } from '#store/state.ts';
 import type { MemberVerb } from '#store/actions/tools.ts';
 import { selectedMember } from '#view/selection.ts';

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { present } from '#kernel/assert.ts';
 import { chinese } from '#words/chinese.ts';
 import { english, type Catalogue } from '#words/english.ts';
-import type { Language } from '#store/preferences.ts';
+import type { Language } from '#store/saved/preferences.ts';
 import type { Actions } from '#store/actions/actions.ts';
 import type { Playground } from '#store/playground.ts';
 import type { PlaygroundState } from '#store/state.ts';

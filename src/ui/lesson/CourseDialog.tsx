@@ -1,7 +1,7 @@
 /** All lessons, chapter by chapter, with how far one came. */
 
 import { useRef, type JSX } from 'react';
-import { progressToFile } from '#store/progress-file.ts';
+import { progressToFile } from '#store/saved/progress-file.ts';
 import type { LessonHead } from '#view/lesson.ts';
 import { Dialog } from '#ui/Dialog.tsx';
 import { numberOf } from '#ui/lesson/Invitation.tsx';

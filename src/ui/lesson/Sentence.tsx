@@ -1,7 +1,7 @@
 /** What a lesson says, in the language of the page if the lesson has it, else in its own. */
 
 import type { JSX } from 'react';
-import type { Language } from '#store/preferences.ts';
+import type { Language } from '#store/saved/preferences.ts';
 import type { LessonText } from '#view/lesson.ts';
 import { useView } from '#ui/hooks/playground-context.ts';
 

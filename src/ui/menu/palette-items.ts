@@ -5,7 +5,7 @@
 
 import { patternText } from '#kernel/text/pattern-text.ts';
 import { linkLine } from '#store/command-lines.ts';
-import { STEP_CHOICES, type StepChoice } from '#store/preferences.ts';
+import { STEP_CHOICES, type StepChoice } from '#store/saved/preferences.ts';
 import type { PlaygroundState } from '#store/state.ts';
 import type { Catalogue } from '#words/english.ts';
 import { menuContent } from '#ui/menu/menu-content.ts';

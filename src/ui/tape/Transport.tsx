@@ -2,7 +2,7 @@
 
 import type { JSX } from 'react';
 import type { Pace } from '#view/frame.ts';
-import { STEP_CHOICES } from '#store/preferences.ts';
+import { STEP_CHOICES } from '#store/saved/preferences.ts';
 import { stepOf } from '#store/state.ts';
 import { CommandButton } from '#ui/commands/CommandButton.tsx';
 import { RATES } from '#ui/commands/page-commands.ts';

@@ -4,7 +4,8 @@
  */
 
 import { fieldsOf } from '#kernel/plain.ts';
-import type { PreferenceStorage } from '#store/preferences.ts';
+import { mergeChanges } from '#store/saved/merge-changes.ts';
+import type { PreferenceStorage } from '#store/saved/preferences.ts';
 
 /** Of one lesson. */
 export interface LessonProgress {
@@ -80,6 +81,15 @@ export function writeProgress(storage: PreferenceStorage | undefined, progress: 
   } catch {
     // Full or refused: the course works the same until the page is closed.
   }
+}
+
+/** Applies one tab's change to the stored progress. A lesson that any tab has finished stays finished. */
+export function mergeProgress(stored: CourseProgress, before: CourseProgress, after: CourseProgress): CourseProgress {
+  if (after === NO_PROGRESS) return NO_PROGRESS;
+  const lessons = Object.entries(mergeChanges(stored.lessons, before.lessons, after.lessons)).map(
+    ([name, lesson]) => [name, { ...stored.lessons[name], ...lesson, done: lesson.done || stored.lessons[name]?.done === true }] as const,
+  );
+  return { ...mergeChanges(stored, before, after), lessons: Object.fromEntries(lessons) };
 }
 
 /** What was answered first counts, until the lesson is begun anew. */

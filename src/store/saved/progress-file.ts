@@ -5,7 +5,7 @@
  */
 
 import { fieldsOf } from '#kernel/plain.ts';
-import { type CourseProgress, type LessonProgress, lessonFrom, LESSONS_MAX } from '#store/course-progress.ts';
+import { type CourseProgress, type LessonProgress, lessonFrom, LESSONS_MAX } from '#store/saved/course-progress.ts';
 
 const MARK = 'etcd-playground course';
 const FORM = 1;
