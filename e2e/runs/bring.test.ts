@@ -148,7 +148,8 @@ test('a snapshot file of a real etcd begins a cluster; one that is damaged chang
   await expect(dialog.getByRole('status')).toContainText('This snapshot is truncated');
   await dialog.getByRole('button', { name: 'Close' }).click();
 
-  await open('backup.db.gz', gzipSync(file));
+  // Two gzip members, as `bgzip` or `cat a.gz b.gz` produce.
+  await open('backup.db.gz', Buffer.concat([gzipSync(file.subarray(0, 5000)), gzipSync(file.subarray(5000))]));
   await expect(dialog.getByRole('status')).toHaveText('etcd 3.5 at revision 127. 121 keys.');
   await dialog.getByRole('textbox', { name: /begin with/ }).fill('gr');
   await dialog.getByRole('button', { name: 'Choose' }).click();

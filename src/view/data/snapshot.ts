@@ -13,6 +13,7 @@ export type SnapshotProblem =
   /** The SHA-256 at its end is that of other bytes. */
   | 'wrong-hash'
   | 'damaged'
+  | 'damaged-gzip'
   | 'too-large'
   | 'unreadable';
 

@@ -8,6 +8,7 @@ const PROBLEMS: Readonly<Record<SnapshotProblem, string>> = {
   'cut-off': '快照不完整：文件缺少一部分。',
   'wrong-hash': '快照已损坏：它的 SHA-256 与文件末尾记录的不一致。',
   damaged: '快照已损坏。',
+  'damaged-gzip': '快照不完整或已损坏：无法解压。',
   'too-large': '快照太大，浏览器标签页放不下。',
   unreadable: '浏览器无法读取这个文件。',
 };

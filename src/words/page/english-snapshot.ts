@@ -7,6 +7,7 @@ const PROBLEMS: Readonly<Record<SnapshotProblem, string>> = {
   'cut-off': 'This snapshot is truncated: part of the file is missing.',
   'wrong-hash': 'This snapshot is damaged: its SHA-256 does not match the one at its end.',
   damaged: 'This snapshot is damaged.',
+  'damaged-gzip': 'This snapshot is truncated or damaged: it cannot be decompressed.',
   'too-large': 'This snapshot is too large for a browser tab.',
   unreadable: 'The browser cannot read this file.',
 };

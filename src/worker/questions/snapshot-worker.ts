@@ -1,8 +1,8 @@
 /** Reads a snapshot file of a real etcd: one of some hundred MiB takes seconds, and the cluster goes on meanwhile. */
 
-import { isGzip } from '#files/is-gzip.ts';
+import { unpack } from '#files/unpack.ts';
 import { readRealSnapshot } from '#host/share/real-snapshot.ts';
-import { concatBytes, utf8, type Bytes } from '#kernel/bytes.ts';
+import { utf8, type Bytes } from '#kernel/bytes.ts';
 import { SNAPSHOT_BYTES_MAX, type SnapshotAnswer, type SnapshotProblem } from '#view/data/snapshot.ts';
 
 export interface SnapshotQuestion {
@@ -11,27 +11,13 @@ export interface SnapshotQuestion {
   readonly prefix: string;
 }
 
-/** What a file holds, unpacked by the browser if it is compressed. */
+/** Returns the content of a file, decompressed if necessary. `DecompressionStream` would reject multi-member gzip. */
 async function contentOf(file: File): Promise<Bytes | SnapshotProblem> {
   if (file.size > SNAPSHOT_BYTES_MAX) return 'too-large';
-  const mark = new Uint8Array(await file.slice(0, 2).arrayBuffer());
-  if (!isGzip(mark)) return new Uint8Array(await file.arrayBuffer());
-  const parts: Bytes[] = [];
-  let size = 0;
-  const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader();
-  try {
-    for (let part = await reader.read(); !part.done; part = await reader.read()) {
-      size += part.value.length;
-      if (size > SNAPSHOT_BYTES_MAX) {
-        void reader.cancel();
-        return 'too-large';
-      }
-      parts.push(part.value);
-    }
-  } catch {
-    return 'cut-off';
-  }
-  return concatBytes(parts);
+  const unpacked = unpack(new Uint8Array(await file.arrayBuffer()), SNAPSHOT_BYTES_MAX);
+  if (unpacked.type === 'ok') return unpacked.bytes;
+  const { type } = unpacked.problem;
+  return type === 'too-large' || type === 'damaged-gzip' ? type : 'no-snapshot';
 }
 
 async function answer({ file, prefix }: SnapshotQuestion): Promise<SnapshotAnswer> {
