@@ -86,6 +86,9 @@ interface Member {
   readonly seconds?: number;
 }
 
+/** Sums the bytes of a header, counting its checksum field as spaces. */
+const headerChecksum = (header: Bytes): number => header.reduce((sum, byte, i) => sum + (i >= 148 && i < 156 ? 0x20 : byte), 0);
+
 /** One file of an archive, in the form of POSIX (ustar). */
 function memberBytes({ name, isFolder, data }: Member, seconds: number): Bytes {
   const full = isFolder && !name.endsWith('/') ? `${name}/` : name;
@@ -96,18 +99,11 @@ function memberBytes({ name, isFolder, data }: Member, seconds: number): Bytes {
   put(0, full.slice(cut + 1).slice(0, 100));
   put(100, octal(isFolder ? 0o755 : 0o644, 7));
   put(108, octal(1000, 7) + octal(1000, 7) + octal(data.length, 11) + octal(seconds, 11));
-  put(148, ' '.repeat(8));
   put(156, isFolder ? '5' : '0');
   put(257, 'ustar\x0000you');
   put(297, 'you');
   if (cut > 0) put(345, full.slice(0, cut).slice(0, 155));
-  put(
-    148,
-    `${header
-      .reduce((sum, byte) => sum + byte, 0)
-      .toString(8)
-      .padStart(6, '0')}\0 `,
-  );
+  put(148, `${octal(headerChecksum(header), 6)} `);
   return concatBytes([header, data, new Uint8Array((BLOCK - (data.length % BLOCK)) % BLOCK)]);
 }
 
@@ -121,6 +117,8 @@ function membersOf(archive: Bytes): readonly Member[] {
   for (let at = 0; at + BLOCK <= archive.length && archive[at] !== 0;) {
     if (!text(at, 257, 6).startsWith('ustar')) throw notAnArchive();
     const size = parseInt(text(at, 124, 12), 8) || 0;
+    if (size < 0 || parseInt(text(at, 148, 8), 8) !== headerChecksum(archive.subarray(at, at + BLOCK))) throw notAnArchive();
+    if (at + BLOCK + size > archive.length) throw new CommandProblem('tar: Unexpected EOF in archive', 2);
     const prefix = text(at, 345, 155);
     const type = text(at, 156, 1);
     const name = `${prefix === '' ? '' : `${prefix}/`}${text(at, 0, 100)}`;
