@@ -97,20 +97,23 @@ export class BoltFile {
    * @throws BoltError
    */
   *bucket(name: Bytes): Generator<Pair> {
-    for (const { key, value, isBucket } of this.#walk(this.#meta.root, 0)) {
+    for (const { key, value, isBucket } of this.#walk(this.#meta.root, 0, new Set())) {
       if (!isBucket || key.length !== name.length || !key.every((byte, i) => byte === name[i])) continue;
       if (value.length < BUCKET_HEAD) throw new BoltError('damaged', 'a bucket without a head');
       const root = Number(new DataView(value.buffer, value.byteOffset).getBigUint64(0, true));
       // A small bucket has its only page with it.
       const at = root === 0 ? value.byteOffset - this.#view.byteOffset + BUCKET_HEAD : undefined;
-      for (const pair of this.#walk(root, 0, at)) if (!pair.isBucket) yield pair;
+      for (const pair of this.#walk(root, 0, new Set(), at)) if (!pair.isBucket) yield pair;
       return;
     }
   }
 
-  *#walk(page: number, depth: number, within?: number): Generator<Pair & { readonly isBucket: boolean }> {
+  *#walk(page: number, depth: number, seen: Set<number>, within?: number): Generator<Pair & { readonly isBucket: boolean }> {
     const { pageSize, pages } = this.#meta;
     if (depth > DEPTH_MAX || page >= pages) throw new BoltError('damaged', `page ${page} at depth ${depth}`);
+    // Only meta pages have checksums. Damaged branches that share a page would make this walk exponential.
+    if (seen.has(page)) throw new BoltError('damaged', `page ${page} is referenced twice`);
+    seen.add(page);
     const at = within ?? page * pageSize;
     const flags = this.#u16(at + 8);
     const count = this.#u16(at + 10);
@@ -118,7 +121,7 @@ export class BoltFile {
     for (let i = 0; i < count; i++) {
       const element = at + PAGE_HEAD + i * ELEMENT_BYTES;
       if ((flags & BRANCH) !== 0) {
-        yield* this.#walk(this.#u32(element + 8) + this.#u32(element + 12) * 2 ** 32, depth + 1);
+        yield* this.#walk(this.#u32(element + 8) + this.#u32(element + 12) * 2 ** 32, depth + 1, seen);
         continue;
       }
       const from = element + this.#u32(element + 4);

@@ -58,6 +58,17 @@ describe.each([['3.4'], ['3.5']])('a snapshot file of etcd %s', (release) => {
     expect(problemOf(readRealSnapshot(new Uint8Array(8192), EMPTY_BYTES))).toBe('no-snapshot');
   });
 
+  it('is rejected if two branches lead to the same page', () => {
+    const database = file.slice(0, -32);
+    const view = new DataView(database.buffer);
+    for (let page = 0; page < database.length; page += 4096) {
+      const isBranch = view.getUint16(page + 8, true) === 1;
+      // Point the second element at the child of the first.
+      if (isBranch) database.copyWithin(page + 40, page + 24, page + 32);
+    }
+    expect(problemOf(readRealSnapshot(database, EMPTY_BYTES))).toBe('damaged');
+  });
+
   it('gives an answer whatever its bytes are', () => {
     // Without its hash, which would tell.
     const database = file.slice(0, -32);
