@@ -148,8 +148,14 @@ test('a snapshot file of a real etcd begins a cluster; one that is damaged chang
   await expect(dialog.getByRole('status')).toContainText('This snapshot is truncated');
   await dialog.getByRole('button', { name: 'Close' }).click();
 
-  // Two gzip members, as `bgzip` or `cat a.gz b.gz` produce.
-  await open('backup.db.gz', Buffer.concat([gzipSync(file.subarray(0, 5000)), gzipSync(file.subarray(5000))]));
+  // Level 0 keeps the checksum out of the first bytes, from which the page detects the file type.
+  const badCrc = gzipSync(file, { level: 0 });
+  badCrc.writeUInt32LE(0, badCrc.length - 8);
+  await open('bad-crc.db.gz', badCrc);
+  await expect(dialog.getByRole('status')).toContainText('it cannot be decompressed');
+  await dialog.getByRole('button', { name: 'Close' }).click();
+
+  await open('backup.db.gz', gzipSync(file));
   await expect(dialog.getByRole('status')).toHaveText('etcd 3.5 at revision 127. 121 keys.');
   await dialog.getByRole('textbox', { name: /begin with/ }).fill('gr');
   await dialog.getByRole('button', { name: 'Choose' }).click();

@@ -1,8 +1,8 @@
 /** Reads a snapshot file of a real etcd: one of some hundred MiB takes seconds, and the cluster goes on meanwhile. */
 
-import { unpack } from '#files/unpack.ts';
+import { isGzip } from '#files/is-gzip.ts';
 import { readRealSnapshot } from '#host/share/real-snapshot.ts';
-import { utf8, type Bytes } from '#kernel/bytes.ts';
+import { concatBytes, utf8, type Bytes } from '#kernel/bytes.ts';
 import { SNAPSHOT_BYTES_MAX, type SnapshotAnswer, type SnapshotProblem } from '#view/data/snapshot.ts';
 
 export interface SnapshotQuestion {
@@ -11,13 +11,28 @@ export interface SnapshotQuestion {
   readonly prefix: string;
 }
 
-/** Returns the content of a file, decompressed if necessary. `DecompressionStream` would reject multi-member gzip. */
+/** What a file holds, unpacked by the browser if it is compressed. */
 async function contentOf(file: File): Promise<Bytes | SnapshotProblem> {
   if (file.size > SNAPSHOT_BYTES_MAX) return 'too-large';
-  const unpacked = unpack(new Uint8Array(await file.arrayBuffer()), SNAPSHOT_BYTES_MAX);
-  if (unpacked.type === 'ok') return unpacked.bytes;
-  const { type } = unpacked.problem;
-  return type === 'too-large' || type === 'damaged-gzip' ? type : 'no-snapshot';
+  const mark = new Uint8Array(await file.slice(0, 2).arrayBuffer());
+  if (!isGzip(mark)) return new Uint8Array(await file.arrayBuffer());
+  const parts: Bytes[] = [];
+  let size = 0;
+  const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader();
+  try {
+    for (let part = await reader.read(); !part.done; part = await reader.read()) {
+      size += part.value.length;
+      if (size > SNAPSHOT_BYTES_MAX) {
+        void reader.cancel();
+        return 'too-large';
+      }
+      parts.push(part.value);
+    }
+  } catch {
+    // The browser verifies the CRC-32 and the length, but does not say which check failed.
+    return 'damaged-gzip';
+  }
+  return concatBytes(parts);
 }
 
 async function answer({ file, prefix }: SnapshotQuestion): Promise<SnapshotAnswer> {
