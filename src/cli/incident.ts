@@ -37,7 +37,7 @@ docker compose logs, compressed by gzip, with several members in one; a folder i
   --help       this text`;
 
 /** Files of a folder that are logs by their names. */
-const LOG_NAME = /(?:\.(?:log|txt)(?:[.-][\w-]+)*(?:\.gz)?|\.gz)$/i;
+const LOG_NAME = /\.(?:(?:log|txt)(?:[.-][\w.-]{0,254}[\w-])?|gz)$/i;
 
 /** What cannot be read; its message is for the person who asked. */
 class Refused extends Error {}

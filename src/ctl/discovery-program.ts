@@ -72,7 +72,7 @@ function refusal(body: JsonValue): string | undefined {
 }
 
 const nodeOf = (value: JsonValue): Node => ({
-  id: textOf(fieldOf(value, 'key')).replace(/.*\//, ''),
+  id: textOf(fieldOf(value, 'key')).replace(/^.*\//s, ''),
   value: textOf(fieldOf(value, 'value')),
   created: numberOf(fieldOf(value, 'createdIndex')),
 });
@@ -137,8 +137,8 @@ function* join(ctx: ScriptContext): Script {
   try {
     const parsed = parseEndpoint(url);
     if (parsed.type === 'error') throw new Failed(parsed.message);
-    const path = url.replace(/^[a-z]+:\/\/[^/]*/, '').replace(/\/+$/, '');
-    const endpoint = { ...parsed.endpoint, base: url.replace(/^([a-z]+:\/\/[^/]*).*$/, '$1') };
+    const path = url.replace(/^[a-z]+:\/\/[^/]*/, '').replace(/(?<!\/)\/+$/, '');
+    const endpoint = { ...parsed.endpoint, base: url.replace(/^([a-z]+:\/\/[^/]*).*/, '$1') };
     const place: Place = { endpoint, path, self };
     yield* look(ctx, place);
     const created = yield* ask(ctx, place, 'PUT', `${path}/${self}?prevExist=false`, encodeValues({ value }));

@@ -67,7 +67,7 @@ const MARKS: readonly { readonly kind: OtherKind; readonly at?: number; readonly
 
 /** How a script begins: what its further lines write into files says nothing about it. */
 const SCRIPT =
-  /^(?:\s|#.*\n)*(?:[@&]\S+ +|at \S+ *: *)*(?:play|etcdctl|etcdutl|etcd|curl|export|cat|echo|printf|for|while|if|sleep|mkdir|cd)\s/;
+  /^(?:\s|#.*\n)*(?:[@&]\S+ +|at \S+ *: *){0,3}(?:play|etcdctl|etcdutl|etcd|curl|export|cat|echo|printf|for|while|if|sleep|mkdir|cd)\s/;
 
 /** A lesson is a scenario whose first word says so. */
 const LESSON = /^(?:\s|#.*\n)*lesson:/;
@@ -97,8 +97,12 @@ const HEAD = 16 * 1024;
 const isMarked = (bytes: Bytes, { at = 0, bytes: mark }: (typeof MARKS)[number]): boolean =>
   mark.every((byte, i) => bytes[at + i] === byte);
 
-/** A saved run or trace is JSON with its mark, a link has its run behind `#`. */
-const isRun = (text: string): boolean => /^\s*\{[^]*"etcd-playground (?:run|trace)"/.test(text) || /^\s*(?:\S*[#&])?run=\S+\s*$/.test(text);
+/** Detects a saved run or trace (JSON with its marker) or a link (one word with a `run` parameter). */
+function isRun(text: string): boolean {
+  const trimmed = text.trim();
+  if (trimmed.startsWith('{') && /"etcd-playground (?:run|trace)"/.test(trimmed)) return true;
+  return !/\s/.test(trimmed) && /(?:^|[#&])run=./.test(trimmed);
+}
 
 /** Says what a file is, with its text where it is one that the page opens. */
 export function whatIs(file: Bytes): GivenFile {

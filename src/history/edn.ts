@@ -73,7 +73,7 @@ function eventOfEdn(text: string, line: number): HistoryEvent | string {
 }
 
 /** `… 3 :invoke :cas [1 2]`, whatever a logger writes before it. The maps of the analysis at a log's end are none. */
-const LOGGED = /(?:^|\s)(?!\S*:type\s)(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(.*?))?\s*$/;
+const LOGGED = /(?:^|\s)(?!\S*:type\s)(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(\S(?:.*\S)?))?/;
 
 /** Setting up the database may take thousands of lines before the first operation. */
 export const isJepsenLog = (text: string): boolean =>

@@ -91,7 +91,7 @@ function itemsOf(content: string): readonly Item[] | Extract<HistoryResult, { re
   const whole = withLongNumbers(content, (digits) => `"${digits}"`);
   const items: Item[] = [];
   for (const [i, raw] of whole.split('\n').entries()) {
-    const object = raw.trim().replace(/^\[(?=\s*(?:\{|$))/, '').replace(/(?<=\}\s*),$/, '').replace(/(?<=^|\}\s*)\]$/, ''); // prettier-ignore
+    const object = raw.trim().replace(/^\[(?=\s*(?:\{|$))/, '').replace(/,$(?<=\}\s*,)/, '').replace(/\]$(?<=(?:^|\}\s*)\])/, ''); // prettier-ignore
     if (object.trim() === '') continue;
     try {
       items.push({ line: i + 1, json: JSON.parse(object) });
@@ -113,7 +113,7 @@ function listOf(text: string): readonly unknown[] | undefined {
   }
 }
 
-export const isJson = (content: string): boolean => /^\s*\[?\s*\{\s*"(?:\\.|[^"\\])*"\s*:/.test(content);
+export const isJson = (content: string): boolean => /^\s*(?:\[\s*)?\{\s*"[^"\\]*(?:\\.[^"\\]*)*"\s*:/.test(content);
 
 export function readJsonLines(content: string): HistoryResult {
   const items = itemsOf(content);

@@ -7,7 +7,7 @@ const ANSWERS_MAX = 4;
 /** Of one answer. */
 const CHARACTERS_MAX = 200;
 /** A command of a lesson: who runs it, at which member, and the command. */
-const COMMAND = /^(?:&(\S+)\s+)?(?:at\s+\S+\s*:\s*)?(.+)$/;
+const COMMAND = /^(?!.*\n)(?:&(\S+)\s+)?(?:at\s+\S+\s*:\s*)?(.+)/;
 
 /** Mutable; one for each lesson that is played. */
 export class Heard {

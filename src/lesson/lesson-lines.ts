@@ -89,7 +89,7 @@ export function readLines(text: string): LessonLines | LessonProblem {
       script[at] = '';
       continue;
     }
-    const found = /^\s*([A-Za-z][A-Za-z0-9-]*):(?:\s+(.*))?$/.exec(lines[at] ?? '');
+    const found = /^\s*([A-Za-z][A-Za-z0-9-]*):(?:\s+(?!\s)(.*))?$/.exec(lines[at] ?? '');
     if (found === null) {
       const end = endOfCommand(lines, at);
       if (typeof end !== 'number') return end;

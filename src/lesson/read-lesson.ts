@@ -150,9 +150,11 @@ function readPace({ value, line }: Said): number {
   return pace;
 }
 
+const listOf = (text: string, separator: string): string[] => text.split(separator).map((item) => item.trim());
+
 /** Members stand in one line here. */
 function drawnState({ value, line }: Said): string {
-  const text = value.replaceAll(/\s*;\s*/g, '\n');
+  const text = listOf(value, ';').join('\n');
   const read = readDrawing(text);
   if (read.type === 'error') throw new Wrong(line, `draw: ${read.message}`);
   return text;
@@ -166,7 +168,7 @@ function readDecided({ value, line }: Said): DecidedQuestion {
 
 function readPanels({ value, line }: Said): readonly LessonPanel[] {
   if (value === 'stage') return [];
-  return value.split(/\s*,\s*/).map((name) => {
+  return listOf(value, ',').map((name) => {
     const panel = LESSON_PANELS.find((each) => each === name);
     if (panel === undefined) throw new Wrong(line, `show: is stage, or some of ${LESSON_PANELS.join(', ')}`);
     return panel;
@@ -181,7 +183,7 @@ function readRule(said: Said | undefined): (typeof BROKEN_RULES)[number] | undef
 
 /** Names of lessons. Whether they are there is for who has the course. */
 function readNames(said: Said | undefined): readonly string[] {
-  const names = said?.value.split(/\s*,\s*/) ?? [];
+  const names = said === undefined ? [] : listOf(said.value, ',');
   const wrong = names.find((name) => !/^[\w-]+$/.test(name));
   if (said !== undefined && wrong !== undefined)
     throw new Wrong(said.line, 'again: names lessons of the course, such as 03-first-election');

@@ -86,7 +86,11 @@ function readMember(line: string): DrawnMember | string {
 }
 
 function readLog(entries: string): Pick<DrawnMember, 'log' | 'committed'> | string {
-  const words = entries.replaceAll(/\s+\*/g, '*').trim().split(/\s+/).filter(Boolean);
+  const words = entries
+    .replaceAll(/(?<!\s)\s+\*/g, '*')
+    .trim()
+    .split(/\s+/)
+    .filter(Boolean);
   if (words.length === 1 && words[0] === '?') return { log: undefined, committed: 0 };
   const log: number[] = [];
   let committed = 0;

@@ -65,7 +65,7 @@ export const keyText = (key: string): string => pem(KEY, key);
 
 /** All blocks of a file, in order; what stands between them means nothing. */
 export function pemBlocks(text: string): readonly PemBlock[] {
-  return [...text.matchAll(/-----BEGIN ([A-Z0-9 ]+)-----\s+([A-Za-z0-9+/=\s]*?)-----END \1-----/g)].flatMap(([, type = '', body = '']) => {
+  return [...text.matchAll(/-----BEGIN ([A-Z0-9 ]+)-----\s([A-Za-z0-9+/=\s]*)-----END \1-----/g)].flatMap(([, type = '', body = '']) => {
     const data = fromBase64(body.replace(/\s/g, ''));
     return data.type === 'error' ? [] : [{ type, data: data.bytes }];
   });

@@ -4,7 +4,7 @@ import type { JSX } from 'react';
 export function Unbroken({ text }: { readonly text: string }): JSX.Element {
   return (
     <>
-      {text.split(/([A-Za-z][\w.]*-\d+)/).map((piece, at) =>
+      {text.split(/([A-Za-z][\w.]{0,63}-\d+)/).map((piece, at) =>
         at % 2 === 1 ? (
           <span key={at} className="unbroken">
             {piece}

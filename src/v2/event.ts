@@ -52,7 +52,7 @@ export function rfc3339(nanos: bigint): string {
   const { year, month, day } = civilDate(Number((seconds - rest) / DAY_SECONDS));
   const two = (n: bigint | number): string => `${n}`.padStart(2, '0');
   const time = `${two(rest / 3600n)}:${two((rest / 60n) % 60n)}:${two(rest % 60n)}`;
-  const digits = `${fraction}`.padStart(9, '0').replace(/0+$/, '');
+  const digits = `${fraction}`.padStart(9, '0').replace(/(?<!0)0+$/, '');
   return `${`${year}`.padStart(4, '0')}-${two(month)}-${two(day)}T${time}${digits === '' ? '' : `.${digits}`}Z`;
 }
 

@@ -209,7 +209,7 @@ const inOrder = (d: Draw, style: V2Style): RequestOperation =>
 /** A key that runs out while the sequence is played. */
 const expiry = (d: Draw, style: V2Style): readonly Operation[] => {
   const op = keyed(d, 'PUT', [['value', '1'], ['ttl', 1]], style); // prettier-ignore
-  const where = op.path.replace(/\?.*$/, '');
+  const where = op.path.replace(/\?.*/, '');
   const look: RequestOperation = { type: 'request', method: 'GET', path: where, headers: [], body: undefined, isLoose: true };
   return [op, { type: 'pass', millis: 2600 }, look];
 };

@@ -12,7 +12,7 @@ This file is written by \`npm run tutorials\` from \`src/cli/tutorials/examples.
 `;
 
 function row({ id, paste, outcome, says }: Example): string {
-  const shown = cell(paste.replace(/\s*\n\s*/g, ' ⏎ '), 110);
+  const shown = cell(paste.replace(/(?<!\s)[^\S\n]*\n\s*/g, ' ⏎ '), 110);
   const answer = cell((says[0] ?? '').trim().replaceAll('\n', ' ⏎ '), 70);
   return `| ${id} | ${shown} | ${outcome} | ${answer} |`;
 }

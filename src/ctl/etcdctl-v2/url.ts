@@ -31,7 +31,7 @@ export function parseEndpoint(text: string): EndpointResult {
   return {
     type: 'ok',
     endpoint: {
-      base: full.replace(/\/+$/, ''),
+      base: full.replace(/(?<!\/)\/+$/, ''),
       scheme: (scheme ?? 'http').toLowerCase(),
       address: `${host}:${port === undefined || port === '' ? '80' : port}`,
     },

@@ -37,7 +37,7 @@ export function open(
     ? `* Re-using existing connection #${number} with host ${hostOf(url.endpoint)}\n`
     : `*   Trying ${addressOf(url.endpoint)}:${portOf(url.endpoint)}...\n`;
   const stands = `* Connected to ${hostOf(url.endpoint)} (${addressOf(url.endpoint)}) port ${portOf(url.endpoint)} (#${connected.number})\n${url.isSecure ? handshakeLines(options.cacert) : ''}`;
-  const auth = options.user === undefined ? '' : `* Server auth using Basic with user '${options.user.replace(/:.*$/s, '')}'\n`;
+  const auth = options.user === undefined ? '' : `* Server auth using Basic with user '${options.user.replace(/:.*/s, '')}'\n`;
   return {
     state: { ...sent, unsaid: options.verbose ? (isReused ? '' : stands) + auth + request : '' },
     effects: [
@@ -51,7 +51,7 @@ export function open(
 export const bytesLine = ({ terminal, place, options }: CurlState, mark: string, length: number): string =>
   options.verbose && length > 0 && (!terminal || place.discard || place.output !== undefined) ? `${mark} [${length} bytes data]\n` : '';
 export const hostOf = (endpoint: string): string => endpoint.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
-export const portOf = (endpoint: string): string => /\d+$/.exec(endpoint)?.[0] ?? '';
+export const portOf = (endpoint: string): string => /(?<!\d)\d+$/.exec(endpoint)?.[0] ?? '';
 export const addressOf = (endpoint: string): string => (hostOf(endpoint) === 'localhost' ? '127.0.0.1' : hostOf(endpoint));
 
 function requestHeaders(options: CurlOptions, host: string, body: Bytes, hasBody: boolean): readonly Header[] {

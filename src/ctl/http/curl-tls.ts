@@ -21,7 +21,7 @@ export type CertificateOptions = Pick<CurlOptions, Role | 'insecure'>;
 
 /** `-E FILE:PASSWORD`. */
 const pathOf = (options: CertificateOptions, role: Role): string | undefined =>
-  role === 'cert' ? options.cert?.replace(/(?<=.):[^/]*$/, '') : options[role];
+  role === 'cert' ? options.cert?.replace(/^(.*\/[^/:]*|[^/][^/:]*):[^/]*$/, '$1') : options[role];
 
 /** Asks for the files that the options name. */
 export const fileQuestions = (options: CertificateOptions): readonly ProgramEffect[] =>

@@ -22,7 +22,7 @@ function valuesOf(state: CurlState, time: number, code: number): Readonly<Record
     num_redirects: String(state.redirects),
     redirect_url: state.options.follow || state.status < 300 || state.status > 399 ? '' : (headerOf(state, 'location') ?? ''),
     remote_ip: state.status === 0 ? '' : state.endpoint.replace(/:\d+$/, '').replace('localhost', '127.0.0.1'),
-    remote_port: state.status === 0 ? '0' : (/\d+$/.exec(state.endpoint)?.[0] ?? '0'),
+    remote_port: state.status === 0 ? '0' : (/(?<!\d)\d+$/.exec(state.endpoint)?.[0] ?? '0'),
     scheme: state.status === 0 ? '' : state.isSecure ? 'HTTPS' : 'HTTP',
     size_download: String(state.received),
     size_upload: String(state.uploaded ?? 0),

@@ -186,7 +186,7 @@ const SIGNAL_CODES = 128;
 
 /** `-O`: the last part of the path. */
 function remoteName(url: string): string {
-  const name = url.replace(/[?#].*$/, '').replace(/.*\//, '');
+  const name = url.replace(/[?#].*/, '').replace(/^.*\//s, '');
   return name === '' ? 'curl_response' : name;
 }
 

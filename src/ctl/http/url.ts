@@ -60,7 +60,7 @@ const placeOf = ({ endpoint, host, isSecure }: Url): Omit<Url, 'target'> => ({ e
 /** Where a Location header leads. */
 export function redirectTarget(from: Url, location: string): UrlResult {
   if (/^[a-z][a-z0-9+.-]*:\/\//i.test(location)) return parseUrl(location);
-  const base = from.target.replace(/[?#].*$/, '').replace(/[^/]*$/, '');
+  const base = from.target.replace(/[?#].*/, '').replace(/(?<![^/])[^/]*$/, '');
   return { type: 'ok', url: { ...placeOf(from), target: location.startsWith('/') ? location : base + location } };
 }
 

@@ -85,7 +85,7 @@ function parsed(text: string): unknown {
   } catch (error) {
     if (error instanceof YAMLParseError) {
       const [first = ''] = error.message.split('\n');
-      const why = error.code === 'TAB_AS_INDENT' ? 'found a tab character that violates indentation' : first.replace(/ at line \d+.*$/, '');
+      const why = error.code === 'TAB_AS_INDENT' ? 'found a tab character that violates indentation' : first.replace(/ at line \d.*/, '');
       const line = error.linePos?.[0].line ?? 1;
       throw new ServerProblem('verify', `error converting YAML to JSON: yaml: line ${line}: ${why}`);
     }

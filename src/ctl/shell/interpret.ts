@@ -119,7 +119,7 @@ function* substitute<W>(script: ParsedScript, frame: Frame<W>): Task<string, W> 
   if (error !== undefined) throw new CommandProblem(`syntax error in $(…): ${error.message}`, SYNTAX);
   frame.state.status = yield* deeper(inner, () => subshellWithTrap(inner, run));
   frame.state.substitutions++;
-  return textOfBytes(concatBytes(parts)).replace(/\n+$/, '');
+  return textOfBytes(concatBytes(parts)).replace(/(?<!\n)\n+$/, '');
 }
 
 /** The greatest number of a file descriptor, as bash counts them down. */
@@ -201,7 +201,7 @@ function* inBackground<W>(statement: Statement, frame: Frame<W>): Task<number, W
   const { shared } = frame.state;
   if (shared.jobs.isFull || shared.scheduler.isFull) throw new CommandProblem(`at most ${JOBS_MAX} jobs run at a time`);
   const group = shared.scheduler.newGroup('job');
-  const text = frame.source.slice(statement.pos, statement.end).replace(/\s*&?\s*$/, '');
+  const text = frame.source.slice(statement.pos, statement.end).trimEnd().replace(/&$/, '').trimEnd();
   const state = fork(frame.state, group);
   if (statement.command.type === 'Command') state.traps.clear(); // a program is no subshell, which would inherit ERR
   const inner: Frame<W> = { ...frame, state, streams: { ...frame.streams, stdin: Pipe.of(new Uint8Array(0)), typed: false } };

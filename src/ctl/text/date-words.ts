@@ -40,13 +40,16 @@ export function dateOf(given: string, now: number): number | undefined {
     .replace(/\btomorrow\b/g, '1 day')
     .replace(/\blast\b/g, '-1')
     .replace(/\bnext\b/g, '+1')
-    .replace(/([-+]?)\s*(\d+)\s*([a-z]+?)s?\b(\s+ago\b)?/g, (all, sign: string, count: string, unit: string, ago: string | undefined) => {
-      const times = Number(count) * ((sign === '-') === (ago === undefined) ? -1 : 1);
-      const span = Object.hasOwn(SPANS, unit) ? SPANS[unit] : undefined;
-      if (span !== undefined) millis += times * span * 1000;
-      else if (unit === 'month' || unit === 'year') millis = monthsLater(millis, times * (unit === 'year' ? 12 : 1));
-      else return all;
-      return '';
-    });
+    .replace(
+      /(?:([-+])\s*)?(?<!\d)(\d+)\s*([a-z]+?)s?\b(\s+ago\b)?/g,
+      (all, sign: string | undefined, count: string, unit: string, ago: string | undefined) => {
+        const times = Number(count) * ((sign === '-') === (ago === undefined) ? -1 : 1);
+        const span = Object.hasOwn(SPANS, unit) ? SPANS[unit] : undefined;
+        if (span !== undefined) millis += times * span * 1000;
+        else if (unit === 'month' || unit === 'year') millis = monthsLater(millis, times * (unit === 'year' ? 12 : 1));
+        else return all;
+        return '';
+      },
+    );
   return rest.trim() === '' ? millis : undefined;
 }

@@ -78,9 +78,9 @@ function goesOn(line: string, wasOpen: boolean): boolean {
 
 function cleanLine(line: string): string {
   return line
-    .replace(/<(https?:\/\/[^>\s]+)>/g, '$1')
-    .replace(/\[([^\]\s]+)\]\((https?:\/\/[^)\s]+)\)/g, '$2')
-    .replace(/^\s*\$Env:(\w+)\s*=\s*(.*)$/i, 'export $1=$2')
+    .replace(/<(https?:\/\/[^<>\s]+)>/g, '$1')
+    .replace(/\[([^[\]\s]+)\]\((https?:\/\/[^)\s]+)\)/g, '$2')
+    .replace(/^\s*\$Env:(\w+)\s*=\s*(?!\s)(.*)$/i, 'export $1=$2')
     .replace(/^\s*set\s+([A-Z][A-Z0-9_]*)=(.*)$/, 'export $1=$2')
     .replace(/\\[ \t]+$/, '\\');
 }

@@ -111,7 +111,7 @@ function fileToRun(text: string): GivenRunResult {
 
 /** Engines tell a position, some a line too. */
 function lineOfPosition(text: string, message: string): string {
-  const position = /at position (\d+)(?!.*line)/.exec(message)?.[1];
+  const position = /at position (\d+)\b(?!.*line)/.exec(message)?.[1];
   return position === undefined ? '' : ` (line ${text.slice(0, Number(position)).split('\n').length})`;
 }
 

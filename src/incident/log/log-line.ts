@@ -47,8 +47,8 @@ function sourceOf(prefix: string): string {
     // With the number of the line, as `grep -n` has it: `etcd-1.log:16:`.
     const name = word
       .replace(/^\[?(?:pod\/)?/, '')
-      .replace(/[\]:|]+$/, '')
-      .replace(/(?<=\.\w+)[:-]\d+-?$/, '');
+      .replace(/(?<![\]:|])[\]:|]+$/, '')
+      .replace(/(\.\w+)[:-]\d+-?$/, '$1');
     return name.split('/')[0] ?? '';
   }
   return '';
@@ -115,7 +115,7 @@ export function readLine(text: string): LogLine | undefined {
   const console = CONSOLE.exec(text);
   if (console !== null) {
     const rest = text.slice(console.index + console[0].length);
-    const fields = /(?:\t|#011| +)\{"/.exec(rest);
+    const fields = /(?:\t|#011|(?<! ) +)\{"/.exec(rest);
     const end = fields?.index ?? rest.length;
     return etcd(text.slice(0, console.index), console[0], rest.slice(0, end).trimEnd(), rest.slice(end));
   }

@@ -42,7 +42,8 @@ class Names {
         if (id !== undefined && name !== undefined) this.byId.set(id, name);
         if (told.type === 'member-url') this.urls.set(told.peer, told.url);
         if (told.type === 'boot' || told.type === 'cluster' || told.type === 'start')
-          for (const [, one = '', url = ''] of told.cluster.matchAll(/([\w.-]+)=(https?:\/\/[^\s",\]]+)/g)) this.byUrl.set(url, one);
+          for (const [, one = '', url = ''] of told.cluster.matchAll(/(?<![\w.-])([\w.-]+)=(https?:\/\/[^\s",\]]+)/g))
+            this.byUrl.set(url, one);
       }
     for (const part of parts) this.learnAlone(part);
     for (const part of parts) this.learnStarts(part);

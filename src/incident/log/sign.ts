@@ -153,7 +153,7 @@ function readRaft(message: string): Reading | undefined {
 function lossOf(error: string): Loss {
   if (/unexpected EOF|connection reset|broken pipe/.test(error)) return 'broken';
   // A proxy in front of a member takes a connection and closes it, however the member ended.
-  if (/failed to dial.*\(EOF\)/.test(error)) return 'other';
+  if (/failed to dial.{0,1000}\(EOF\)/.test(error)) return 'other';
   if (/EOF|failed to find local node/.test(error)) return 'goodbye';
   return /timeout|deadline|no route|unreachable/.test(error) ? 'silent' : 'other';
 }
@@ -162,7 +162,7 @@ function reachOf(error: string): 'refused' | 'no-way' | 'no-answer' | 'other' {
   if (error.includes('connection refused')) return 'refused';
   // Who is frozen still takes connections: its kernel does.
   if (/awaiting headers|awaiting response headers|context deadline exceeded/.test(error) && !error.includes('dial tcp')) return 'no-answer';
-  return /dial tcp.*(?:timeout|no route|unreachable)/.test(error) ? 'no-way' : 'other';
+  return /dial tcp.{0,1000}(?:timeout|no route|unreachable)/.test(error) ? 'no-way' : 'other';
 }
 
 type Reader = (line: LogLine) => Reading | undefined;
@@ -218,7 +218,7 @@ const STRUCTURED: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   [
     'published local member to cluster through raft',
     ({ fields }) => {
-      const name = /\{Name:(\S+) /.exec(field(fields, 'local-member-attributes') ?? '')?.[1];
+      const name = /^\{Name:(\S+) /.exec(field(fields, 'local-member-attributes') ?? '')?.[1];
       return { ...own(fields, { type: 'ready' }), ...(name === undefined ? {} : { name }) };
     },
   ],
@@ -280,7 +280,7 @@ const BARE: readonly (readonly [RegExp, Bare])[] = [
   [/^received \S+ signal, shutting down/, () => ({ told: { type: 'ending', how: 'signal' } })],
   [/^the member has been permanently removed from the cluster/, () => ({ told: { type: 'ending', how: 'removed' } })],
   [
-    /^failed to read ([0-9a-f]+) on stream .*?\((.*)\)$/,
+    /^failed to read ([0-9a-f]+) on stream [^(]*\((.*)\)$/,
     ([, peer = '', error = '']) => ({ told: { type: 'stream-lost', peer, loss: lossOf(error), isGone: false } }),
   ],
   [/^peer ([0-9a-f]+) became inactive/, ([, peer = '']) => ({ told: { type: 'stream-lost', peer, loss: 'other', isGone: true } })],

@@ -99,6 +99,6 @@ const UNITS: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 10
 /** A span of time as Go writes it (`1m2.5s`), in milliseconds. */
 export function goMillis(text: string): number {
   let sum = 0;
-  for (const [, value, unit] of text.matchAll(/([\d.]+)(h|ms|m|s|µs|μs|us|ns)/g)) sum += Number(value) * (UNITS[unit ?? ''] ?? 0);
+  for (const [, value, unit] of text.matchAll(/(?<![\d.])([\d.]+)(h|ms|m|s|µs|μs|us|ns)/g)) sum += Number(value) * (UNITS[unit ?? ''] ?? 0);
   return sum;
 }

@@ -6,7 +6,7 @@ function decimal(value: number, digits: number): string {
   const whole = Math.floor(value / scale);
   const fraction = String(value % scale)
     .padStart(digits, '0')
-    .replace(/0+$/, '');
+    .replace(/(?<!0)0+$/, '');
   return fraction === '' ? String(whole) : `${whole}.${fraction}`;
 }
 

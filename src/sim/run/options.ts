@@ -228,7 +228,7 @@ export function otherPort(
   first: number | undefined,
 ): Pick<MemberConfig, 'clientUrls' | 'listenClientUrls'> | undefined {
   if (first === undefined) return undefined;
-  const told = clientUrls.map((url) => url.replace(/\d+$/, `${first + PORT_STEP * index}`));
+  const told = clientUrls.map((url) => url.replace(/(?<!\d)\d+$/, `${first + PORT_STEP * index}`));
   return { clientUrls: told, listenClientUrls: [...new Set([...told, ...clientUrls])] };
 }
 

@@ -60,7 +60,7 @@ function* authorityAt(place: CertsPlace, base: string): Task<Identity | undefine
 export function* makeCerts(settings: CertsSettings, place: CertsPlace): Task<CertsResult, JobWait> {
   const { names, authority: name, folder, hosts, days, isExpired } = settings;
   const { now, moment } = place;
-  const at = (file: string): string => (folder === '.' ? file : `${folder.replace(/\/+$/, '')}/${file}`);
+  const at = (file: string): string => (folder === '.' ? file : `${folder.replace(/(?<!\/)\/+$/, '')}/${file}`);
   const lines: string[] = [];
   try {
     if (folder !== '.') {

@@ -19,7 +19,7 @@ export function timerArc(radius: number, left: number): string {
     endAngle: 2 * Math.PI * Math.min(1, Math.max(0, left)),
     padAngle: 0,
   });
-  return (path ?? '').replace(/-?\d+\.\d+(?:e-?\d+)?/g, (number) => String(round(Number(number))));
+  return (path ?? '').replace(/-?(?<!\d)\d+\.\d+(?:e-?\d+)?/g, (number) => String(round(Number(number))));
 }
 
 /** What is left of a member's election timer at `now`, from 0 to 1; undefined without a timer. */

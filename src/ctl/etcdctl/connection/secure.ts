@@ -75,7 +75,7 @@ export function dial(
   offer: Offer | 'waived' | undefined,
   endpoint: string,
 ): { readonly endpoint: string; readonly connection?: Connection } {
-  const address = endpoint.replace(/^[a-z]+:\/\//, '').replace(/\/+$/, '');
+  const address = endpoint.replace(/^[a-z]+:\/\//, '').replace(/(?<!\/)\/+$/, '');
   if (offer === 'waived') return { endpoint: address };
   const isSecure = endpoint.startsWith('https://') || (offer !== undefined && !endpoint.startsWith('http://'));
   if (!isSecure) return { endpoint: address, connection: 'plain' };

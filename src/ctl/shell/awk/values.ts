@@ -13,7 +13,7 @@ interface Numeric {
 
 export type AwkValue = string | number | Numeric | undefined;
 
-const NUMBER = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?\s*$/;
+const NUMBER = /^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?\s*$/;
 
 /** What a text of the input, of `-v` or of `split` is. */
 export const fromOutside = (text: string): AwkValue => (NUMBER.test(text) ? { text, number: Number(text) } : text);
@@ -60,7 +60,7 @@ export function calculate(operator: string, a: number, b: number): number {
 export function formatted(values: readonly AwkValue[]): string {
   const [first, ...rest] = values;
   const text = textOf(first);
-  const kinds = Array.from(text.matchAll(/%[-+ '0#]*([*\d.]*)l*([a-zA-Z%])/g))
+  const kinds = Array.from(text.matchAll(/%[-+ '0#]*(?!0)([*\d.]*)l*([a-zA-Z%])/g))
     .flatMap(([, width = '', kind = '']) => [...Array.from(width.matchAll(/\*/g), () => 'd'), kind])
     .filter((kind) => kind !== '%');
   const args = rest.slice(0, kinds.length).map((value, i) => {

@@ -24,9 +24,9 @@ export const getopt: ShellCommand = function* (frame, args) {
   const others: string[] = [];
   const problems: string[] = [];
   for (let word = words.shift(); word !== undefined && word !== '--'; word = words.shift()) {
-    if (flags.has('a') && known.some((one) => one.replace(/:+$/, '') === `-${word?.split('=')[0] ?? ''}`)) word = `-${word}`;
+    if (flags.has('a') && known.some((one) => one.replace(/(?<!:):+$/, '') === `-${word?.split('=')[0] ?? ''}`)) word = `-${word}`;
     const [, name, glued] = /^(--[^=]+)(?:=(.*))?$/s.exec(word) ?? /^(-.)(.+)?$/s.exec(word) ?? [];
-    const form = known.find((one) => one.replace(/:+$/, '') === name);
+    const form = known.find((one) => one.replace(/(?<!:):+$/, '') === name);
     if (name === undefined) others.push(word);
     else if (form === undefined) problems.push(`unrecognized option '${name}'`);
     else if (form === name) {

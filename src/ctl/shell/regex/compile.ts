@@ -23,9 +23,9 @@ type Part = (next: Step, backwards: boolean) => Step;
 const END: Step = { type: 'end' };
 const PARTS_MAX = 200_000;
 const DEPTH_MAX = 100;
-const REPETITION = /[*+?]|\{(?:\d+,?|,)\d*\}/y;
+const REPETITION = /[*+?]|\{(?:\d+|\d*,\d*)\}/y;
 
-const PERL_REPETITION = /[*+?]|\{\d+,?\d*\}/y;
+const PERL_REPETITION = /[*+?]|\{\d+(?:,\d*)?\}/y;
 const ANCHORS: Readonly<Record<string, string>> = { '^': '^', $: '$', '\\b': '\\b', '\\B': '\\B' };
 const GNU_ANCHORS: typeof ANCHORS = { ...ANCHORS, '\\<': '\\b(?=\\w)', '\\>': '\\b(?!\\w)' };
 const PERL_ANCHORS: typeof ANCHORS = { ...ANCHORS, $: '(?=\\n?$)', '\\A': '^', '\\z': '$', '\\Z': '(?=\\n?$)' };

@@ -113,7 +113,7 @@ function membersOf(archive: Bytes): readonly Member[] {
   if (archive.length % BLOCK !== 0) throw notAnArchive();
   const members: Member[] = [];
   const text = (at: number, from: number, length: number): string =>
-    textOfBytes(archive.subarray(at + from, at + from + length)).replace(/\0.*$/s, '');
+    textOfBytes(archive.subarray(at + from, at + from + length)).replace(/\0.*/s, '');
   for (let at = 0; at + BLOCK <= archive.length && archive[at] !== 0;) {
     if (!text(at, 257, 6).startsWith('ustar')) throw notAnArchive();
     const size = parseInt(text(at, 124, 12), 8) || 0;
@@ -142,14 +142,14 @@ function* gather<W>(frame: Frame<W>, folder: string, name: string, keepsRoot: bo
     const why = answer.type === 'error' ? sentence(answer.message) : 'cannot be read';
     throw new CommandProblem(`tar: ${name}: Cannot stat: ${why}\ntar: Exiting with failure status due to previous errors`, 2);
   }
-  const shown = name.replace(/^\/+/, keepsRoot ? '/' : '').replace(/(?<=.)\/+$/, '');
+  const shown = name.replace(/^\/+/, keepsRoot ? '/' : '').replace(/(?<=^\/|[^/])\/+$/, '');
   if (!answer.folder) {
     const read = yield* ask(frame, { type: 'read', path });
     return read.type === 'data' ? [{ name: shown, isFolder: false, data: read.data }] : [];
   }
   const members: Member[] = [{ name: `${shown}/`, isFolder: true, data: EMPTY_BYTES }];
   for (const entry of answer.entries)
-    members.push(...(yield* gather(frame, folder, `${name.replace(/\/+$/, '')}/${entry.name}`, keepsRoot)));
+    members.push(...(yield* gather(frame, folder, `${name.replace(/(?<!\/)\/+$/, '')}/${entry.name}`, keepsRoot)));
   return members;
 }
 
@@ -207,7 +207,9 @@ const tar: ShellCommand = function* (frame, args) {
     (member) => !isExcluded(member, each('exclude')),
   );
   const members =
-    rest.length === 0 ? all : all.filter(({ name }) => rest.some((one) => name === one || name.startsWith(`${one.replace(/\/+$/, '')}/`)));
+    rest.length === 0
+      ? all
+      : all.filter(({ name }) => rest.some((one) => name === one || name.startsWith(`${one.replace(/(?<!\/)\/+$/, '')}/`)));
   if (members.length === 0 && rest.length > 0) throw new CommandProblem(`tar: ${rest.join(' ')}: Not found in archive`, 2);
   if (flags.has('t') || flags.has('v'))
     yield* print(frame, flags.has('t') && flags.has('v') ? members.map(longLine).join('') : list(members));
@@ -215,7 +217,11 @@ const tar: ShellCommand = function* (frame, args) {
   if (flags.has('t') || flags.has('O')) return 0;
   const stripped = Number(flags.get('strip-components') ?? '0');
   for (const { name, isFolder, data } of members) {
-    const place = name.replace(/\/+$/, '').split('/').slice(stripped).join('/');
+    const place = name
+      .replace(/(?<!\/)\/+$/, '')
+      .split('/')
+      .slice(stripped)
+      .join('/');
     if (place === '') continue;
     const target = resolvePath(flags.has('P') ? place : `./${place}`, folder);
     if (flags.has('k') && !isFolder && (yield* exists(frame, target)))

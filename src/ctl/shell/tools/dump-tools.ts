@@ -30,7 +30,7 @@ function rows(data: Bytes, showsAll: boolean, place: (at: number) => string, sho
 
 const xxd: Show = (data, flags) => {
   if (flags.has('r')) {
-    const digits = flags.has('p') ? textOfBytes(data) : textOfBytes(data).replace(/^\w+:| {2}.*$/gm, '');
+    const digits = flags.has('p') ? textOfBytes(data) : textOfBytes(data).replace(/^\w+:| {2}.*/gm, '');
     return Uint8Array.from(digits.match(/[0-9a-f]{2}/gi) ?? [], (pair) => Number.parseInt(pair, 16));
   }
   const width = Math.floor(Math.abs(Number(flags.get('c') ?? (flags.has('p') ? 30 : ROW)))) || data.length;

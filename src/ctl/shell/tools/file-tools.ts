@@ -192,7 +192,7 @@ const touch: ShellCommand = function* (frame, args) {
   return code;
 };
 
-export const lastName = (name: string): string => name.replace(/\/+$/, '').replace(/.*\//, '');
+export const lastName = (name: string): string => name.replace(/(?<!\/)\/+$/, '').replace(/^.*\//s, '');
 
 export interface Walked {
   readonly name: string;
@@ -230,12 +230,12 @@ export function* walkIfThere<W>(frame: Frame<W>, name: string, insideFirst = fal
 const mktemp: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('mktemp', args, 'dqup:t', 'suffix: directory=d tmpdir');
   const [template = 'tmp.XXXXXXXXXX'] = rest;
-  const marks = /X{3,}(?=[^X]*$)/.exec(template)?.[0];
+  const marks = /(?<!X)X{3,}(?=[^X]*$)/.exec(template)?.[0];
   if (marks === undefined) throw new CommandProblem(`mktemp: too few X's in template '${template}'`);
   const given = flags.get('p') ?? flags.get('tmpdir') ?? (rest.length === 0 || flags.has('t') ? '' : undefined);
   const folder = given === '' ? (environment(frame.state, {})['TMPDIR'] ?? '/tmp') : given;
   for (let number = 1; ; number++) {
-    const name = template.replace(/X{3,}(?=[^X]*$)/, String(number).padStart(marks.length, '0')) + (flags.get('suffix') ?? '');
+    const name = template.replace(/(?<!X)X{3,}(?=[^X]*$)/, String(number).padStart(marks.length, '0')) + (flags.get('suffix') ?? '');
     const shown = folder === undefined ? name : `${folder}/${name}`;
     const path = fullPath(frame, shown);
     if ((yield* ask(frame, { type: 'list', path })).type !== 'error') continue;

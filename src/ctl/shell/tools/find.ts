@@ -156,7 +156,7 @@ class Reader {
   #regex(flags: string): Expression {
     const text = this.#words.shift() ?? '';
     // Emacs's are basic ones, but for `+` and `?`.
-    const basic = this.#regexType === 'emacs' ? text.replace(/\[[^\]]+\]|\\?./g, (item) => EMACS[item] ?? item) : text;
+    const basic = this.#regexType === 'emacs' ? text.replace(/\[[^\]]+\]?|\\?./g, (item) => EMACS[item] ?? item) : text;
     const regex = regexOf(`^(?:${/extended|egrep|awk/.test(this.#regexType) ? text : extendedOf(basic)})$`, 'posix', flags);
     return { type: 'test', test: ({ name }) => regex.test(name) };
   }

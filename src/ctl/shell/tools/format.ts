@@ -47,7 +47,7 @@ export function format(text: string, args: readonly string[], time: (format: str
     const before = at;
     const pieces = text
       .replace(/(%%)|(%[-\d.]*)l+(?=[dfiux])/g, '$1$2')
-      .split(/(%\([^)]*\)T|%[-+ '0#]*(?:\*|\d*)(?:\.(?:\*|\d*))?[a-zA-Z%])/);
+      .split(/(%\([^)]*\)T|%[-+ '0#]*(?:\*|[1-9]\d*)?(?:\.(?:\*|\d*))?[a-zA-Z%])/);
     for (const piece of pieces) {
       const [, dated] = /^%\((.*)\)T$/s.exec(piece) ?? [];
       if (dated !== undefined) {
@@ -56,7 +56,7 @@ export function format(text: string, args: readonly string[], time: (format: str
       }
       // A star takes its number from the arguments.
       const filled = /^%[-+ '0#\d.*]+[a-zA-Z]$/.test(piece) ? piece.replaceAll('*', nextNumber) : piece;
-      const match = /^%([-+ '0#]*)(\d*)(?:\.(\d*))?([a-zA-Z%])$/.exec(filled);
+      const match = /^%([-+ '0#]*)(?!0)(\d*)(?:\.(\d*))?([a-zA-Z%])$/.exec(filled);
       if (match === null) {
         parts.push(...piece.split(/(?<=\\0[0-7]{2})/).map(unescape)); // in a format, the zero is one of three digits
         continue;
@@ -99,7 +99,7 @@ export function general(value: number, digits: number): string {
   const exponent = value === 0 ? 0 : Math.floor(Math.log10(Math.abs(Number(value.toPrecision(Math.min(digits, 100))))));
   const isPlain = exponent >= -4 && exponent < digits;
   const text = isPlain ? value.toFixed(Math.max(0, digits - 1 - exponent)) : scientific(value, digits - 1);
-  return text.includes('.') ? text.replace(/\.?0+(e|$)/, '$1') : text;
+  return text.includes('.') ? text.replace(/\.?(?<!0)0+(e|$)/, '$1') : text;
 }
 
 function convert(kind: string, arg: string, precision: string | undefined): Bytes {

@@ -111,7 +111,7 @@ const basename: ShellCommand = function* (frame, args) {
   const isMany = flags.size > 0;
   const suffix = (isMany ? flags.get('s') : rest[1]) ?? '';
   for (const path of isMany ? rest : [rest[0] ?? '']) {
-    const name = path.replace(/\/+$/, '').replace(/.*\//, '') || path.slice(0, 1);
+    const name = path.replace(/(?<!\/)\/+$/, '').replace(/^.*\//s, '') || path.slice(0, 1);
     yield* print(frame, `${suffix !== '' && name !== suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`);
   }
   return 0;
@@ -119,7 +119,7 @@ const basename: ShellCommand = function* (frame, args) {
 
 const dirname: ShellCommand = function* (frame, args) {
   for (const path of readOptions('dirname', args, '').rest) {
-    const cut = path.replace(/(?<=.)\/+$/, '').lastIndexOf('/');
+    const cut = path.replace(/(?<=^\/|[^/])\/+$/, '').lastIndexOf('/');
     yield* print(frame, `${cut < 0 ? '.' : path.slice(0, Math.max(1, cut))}\n`);
   }
   return 0;

@@ -38,7 +38,7 @@ export const wget: ShellCommand = function* (frame, args) {
   );
   const [url = ''] = rest;
   if (rest.length > 1) throw unsupported('wget', 'a second address', 'use a loop');
-  const output = flags.has('spider') ? '/dev/null' : (flags.get('O') ?? /:\d+.*\/([^/]+)$/.exec(url)?.[1] ?? 'index.html');
+  const output = flags.has('spider') ? '/dev/null' : (flags.get('O') ?? /:\d.*\/([^/]+)$/.exec(url)?.[1] ?? 'index.html');
   const passed = Object.entries(OF_CURL).flatMap(([letter, flag]) => all(letter).flatMap((value) => [flag, value]));
   const switches = `-fsL${flags.has('q') ? '' : 'S'}${flags.has('no-check-certificate') ? 'k' : ''}`;
   const code = yield* frame.command(['command', 'curl', switches, ...passed, ...(output === '-' ? [] : ['-o', output]), url], frame);

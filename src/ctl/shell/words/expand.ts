@@ -358,7 +358,9 @@ export function* arithmetic<W>(frame: Frame<W>, expression: ArithmeticExpression
   const words = new Map<ArithmeticExpression, string>();
   yield* gatherWords(frame, expression, words);
   // What is expanded is text: with `x=1+2`, `$x*3` is 7.
-  const hasOperators = [...words.values()].some((text) => /[-+*/%<>=&|^!~?(]/.test(text.trim().replace(/^[-+](?=\d)|\[.*\]$/s, '')));
+  const hasOperators = [...words.values()].some((text) =>
+    /[-+*/%<>=&|^!~?(]/.test(text.trim().replace(/^[-+](?=\d)|^([^[]*)\[.*\]$/s, '$1')),
+  );
   return hasOperators ? integerIn(frame, writtenOut(expression, words)) : evaluated(frame, expression, words);
 }
 

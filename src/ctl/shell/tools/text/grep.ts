@@ -41,7 +41,7 @@ export function* grep<W>(frame: Frame<W>, args: readonly string[], _name: string
   const given = isListed ? rest : rest.slice(1);
   const isDeep = flags.has('r') || flags.has('R');
   const isNamedBy = (option: string, name: string): boolean =>
-    all(option).some((text) => matchesPattern(name.replace(/.*\//, ''), [{ text, literal: false }]));
+    all(option).some((text) => matchesPattern(name.replace(/^.*\//s, ''), [{ text, literal: false }]));
   const files = (isDeep ? yield* filesBelow(frame, given) : given).filter(
     (name) => (!flags.has('include') || isNamedBy('include', name)) && !isNamedBy('exclude', name),
   );

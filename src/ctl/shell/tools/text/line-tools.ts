@@ -243,7 +243,7 @@ const uniq: ShellCommand = function* (frame, args) {
 /** `1,3-5,7-`: whether a place, from 1, is chosen. */
 function places(list: string): (at: number) => boolean {
   const ranges = list.split(',').map((part) => {
-    const match = /^(\d*)(-?)(\d*)$/.exec(part);
+    const match = /^(\d*)(-|$)(\d*)$/.exec(part);
     if (match === null || part === '' || part === '-') throw new CommandProblem(`cut: invalid field value '${part}'`);
     const from = Number(match[1] === '' ? '1' : match[1]);
     return [from, match[2] === '' ? from : match[3] === '' ? Infinity : Number(match[3])] as const;
@@ -325,7 +325,7 @@ const tee: ShellCommand = function* (frame, args) {
 const overLines = (tool: string, change: (lines: readonly string[]) => readonly string[]): ShellCommand =>
   function* (frame, args) {
     const { inputs, missing } = yield* openInputs(frame, tool, readOptions(tool, args, '').rest);
-    for (const { pipe } of inputs) yield* print(frame, change(textOfBytes(yield* readAll(pipe)).match(/[^\n]*\n|[^\n]+/g) ?? []).join(''));
+    for (const { pipe } of inputs) yield* print(frame, change(textOfBytes(yield* readAll(pipe)).match(/[^\n]+\n?|\n/g) ?? []).join(''));
     return missing > 0 ? 1 : 0;
   };
 
