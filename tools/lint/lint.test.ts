@@ -37,6 +37,10 @@ const FORBIDDEN: readonly Violation[] = [
   ['src/raft/cast.ts', 'export const x = (y: unknown): string => y as string;', 'playground(reasoned-assertion)'],
   ['src/raft/todo.ts', '// TODO: finish\nexport const x = 1;', 'playground(planned-todo)'],
   ['src/raft/wide.ts', `// ${'word '.repeat(24)}\nexport const x = 1;`, 'playground(short-comment)'],
+  ['src/files/blank-lines.ts', String.raw`export const LESSON = /^(?:\s*(?:#.*)?\n)*lesson:/;`, 'playground(linear-regex)'],
+  ['src/files/digits.ts', String.raw`export const NUMBER = /^\d*\.?\d+$/;`, 'playground(linear-regex)'],
+  ['src/files/trailing.ts', 'export const ZEROS = /0+$/;', 'playground(linear-regex)'],
+  ['src/files/built.ts', 'const WORD = /a+/;\nexport const WORDS = new RegExp(`^(?:${WORD.source} ?)*$`);', 'playground(linear-regex)'],
   ['src/raft/near.ts', "import { x } from './any.ts';\nexport const y: number = x;", 'eslint(no-restricted-imports)'],
   ['src/raft/barrel.ts', "export * from '#raft/any.ts';", 'oxc(no-barrel-file)'],
   ['src/raft/fallback.ts', 'const x = 1;\nexport default x;', 'import(no-default-export)'],
@@ -68,7 +72,8 @@ interface Diagnostic {
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'lint-'));
   mkdirSync(join(folder, 'tools/lint'), { recursive: true });
-  for (const file of ['.oxlintrc.json', 'tools/lint/plugin.mjs']) copyFileSync(join(ROOT, file), join(folder, file));
+  for (const file of ['.oxlintrc.json', 'tools/lint/plugin.mjs', 'tools/lint/linear-regex.mjs'])
+    copyFileSync(join(ROOT, file), join(folder, file));
   symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
   const options = {
     strict: true,

@@ -1,5 +1,7 @@
 /** Lint rules of our own: habits of the project that no published rule holds. */
 
+import { linearRegex } from './linear-regex.mjs';
+
 const isConstAssertion = (node) => node.typeAnnotation.type === 'TSTypeReference' && node.typeAnnotation.typeName.name === 'const';
 
 /**
@@ -57,5 +59,10 @@ const shortComment = {
 
 export default {
   meta: { name: 'playground' },
-  rules: { 'reasoned-assertion': reasonedAssertion, 'planned-todo': plannedTodo, 'short-comment': shortComment },
+  rules: {
+    'reasoned-assertion': reasonedAssertion,
+    'planned-todo': plannedTodo,
+    'short-comment': shortComment,
+    'linear-regex': linearRegex,
+  },
 };
