@@ -1,5 +1,6 @@
 /** Requests to one endpoint and their results, independent of the transport (Node or browser). */
 
+import type { ApiError } from '#api/errors.ts';
 import type { Trouble } from '#view/attached.ts';
 
 export type GatewayAnswer =
@@ -26,7 +27,7 @@ export interface GatewayQuestion {
 export type AskGateway = (question: GatewayQuestion) => Promise<GatewayAnswer>;
 
 /** Size limit of a response body. */
-const ANSWER_BYTES_MAX = 32 * 1024 * 1024;
+export const ANSWER_BYTES_MAX = 32 * 1024 * 1024;
 
 /** Collects the body of one response. Mutable. */
 export class ResponseBuffer {
@@ -53,11 +54,19 @@ export class ResponseBuffer {
 
   /** The answer, with this status. */
   answer(status: number): GatewayAnswer {
-    return this.text.length > ANSWER_BYTES_MAX ? tooLarge : answerOf(status, this.text);
+    return this.text.length > ANSWER_BYTES_MAX ? TOO_LARGE : answerOf(status, this.text);
   }
 }
 
-const tooLarge: GatewayTrouble = { type: 'trouble', kind: 'too-large', detail: `more than ${ANSWER_BYTES_MAX} bytes` };
+export const TOO_LARGE: GatewayTrouble = { type: 'trouble', kind: 'too-large', detail: `more than ${ANSWER_BYTES_MAX} bytes` };
+
+export const timedOut = (millis: number): GatewayTrouble => ({ type: 'trouble', kind: 'silent', detail: `no answer in ${millis} ms` });
+
+/** Whether a request failed with this error of etcd. */
+export const isError = (answer: GatewayAnswer, { message }: ApiError): boolean => answer.type === 'trouble' && answer.detail === message;
+
+/** Limits how much of an unknown error page is quoted. */
+const EXCERPT_LENGTH = 200;
 
 /** Message and code of a gateway error; undefined for any other body. */
 function refusalIn(text: string): { readonly detail: string; readonly code?: number } | undefined {
@@ -76,9 +85,12 @@ function refusalIn(text: string): { readonly detail: string; readonly code?: num
 function answerOf(status: number, text: string): GatewayAnswer {
   if (status === 200) return { type: 'ok', text };
   if (text.includes('HTTP request to an HTTPS server')) return { type: 'trouble', kind: 'wants-tls', detail: text.trim() };
+  if (text.startsWith('CommonName of client')) return { type: 'trouble', kind: 'common-name', detail: text.trim() };
   const refusal = refusalIn(text);
   // 404 is either an etcd error (such as an unknown lease) or an unknown path.
   if (refusal !== undefined && (status !== 404 || (refusal.code !== undefined && refusal.detail.startsWith('etcdserver'))))
     return { type: 'trouble', kind: 'said', ...refusal };
-  return { type: 'trouble', kind: 'not-etcd', detail: `HTTP ${status}` };
+  if (status < 400 || status === 404) return { type: 'trouble', kind: 'not-etcd', detail: `HTTP ${status}` };
+  // etcd or a proxy may send any other status for many reasons, so quote the response instead of guessing.
+  return { type: 'trouble', kind: 'failed', detail: `HTTP ${status} ${text.slice(0, EXCERPT_LENGTH)}`.trim() };
 }

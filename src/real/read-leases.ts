@@ -2,7 +2,7 @@
 
 import { LeaseService } from '#api/rpc.ts';
 import type { LeaseRow, LeasesAnswer, LeasesQuery } from '#view/data/data.ts';
-import { answered, callMember } from '#real/call.ts';
+import { answered, callMember, firstTrouble } from '#real/call.ts';
 import type { RealClusterReader } from '#real/real-cluster.ts';
 
 /** Each lease takes one request. */
@@ -15,15 +15,16 @@ export async function readLeases(reader: RealClusterReader, { member }: LeasesQu
   const found = await callMember(reader, member, LeaseService.LeaseLeases);
   if ('trouble' in found) return { type: 'leases', isPrimary: false, leases: [], ...answered(member, found.trouble) };
   const all = found.answer.leases;
-  const rows = await Promise.all(
-    all.slice(0, LEASES_MAX).map(async ({ ID }): Promise<readonly LeaseRow[]> => {
-      const response = await callMember(reader, member, LeaseService.LeaseTimeToLive, { ID, keys: true });
-      // It has ended meanwhile, or there is no leader that counts.
-      if ('trouble' in response || response.answer.TTL < 0n) return [];
-      const { TTL, grantedTTL, keys } = response.answer;
-      const id = BigInt.asUintN(64, ID).toString(16);
-      return [{ id, ttl: Number(grantedTTL), expiresAt: Number(TTL) * MICROS, keys: keys.slice(0, KEYS_MAX) }];
-    }),
+  const responses = await Promise.all(
+    all.slice(0, LEASES_MAX).map(({ ID }) => callMember(reader, member, LeaseService.LeaseTimeToLive, { ID, keys: true })),
   );
-  return { type: 'leases', isPrimary: false, leases: rows.flat(), count: all.length, ...answered(member) };
+  const leases = responses.flatMap((response): readonly LeaseRow[] => {
+    // A negative TTL means that the lease has expired in the meantime.
+    if ('trouble' in response || response.answer.TTL < 0n) return [];
+    const { ID, TTL, grantedTTL, keys } = response.answer;
+    const id = BigInt.asUintN(64, ID).toString(16);
+    return [{ id, ttl: Number(grantedTTL), expiresAt: Number(TTL) * MICROS, keys: keys.slice(0, KEYS_MAX) }];
+  });
+  // Reading a TTL needs a leader, and permission to read the lease's keys.
+  return { type: 'leases', isPrimary: false, leases, count: all.length, ...answered(member, firstTrouble(responses)) };
 }

@@ -3,16 +3,16 @@
  * when somebody wants to know.
  */
 
+import { ERRORS } from '#api/errors.ts';
 import { AuthService } from '#api/rpc.ts';
 import type { AuthAnswer, AuthQuery } from '#view/data/data.ts';
 import { answered, callMember } from '#real/call.ts';
-import type { GatewayTrouble } from '#real/gateway.ts';
+import { isError, type GatewayTrouble } from '#real/gateway.ts';
 import type { RealClusterReader } from '#real/real-cluster.ts';
 
 /** Of users, and of roles: each is an entry of the log. */
 const NAMES_MAX = 100;
 const KINDS = ['read', 'write', 'readwrite'] as const;
-const AUTH_DISABLED = 'authentication is not enabled';
 
 export async function readUsers(reader: RealClusterReader, { member }: AuthQuery): Promise<AuthAnswer> {
   const failed = (trouble: GatewayTrouble): AuthAnswer => ({
@@ -27,6 +27,8 @@ export async function readUsers(reader: RealClusterReader, { member }: AuthQuery
   if ('trouble' in users) return failed(users.trouble);
   const roles = await callMember(reader, member, AuthService.RoleList);
   if ('trouble' in roles) return failed(roles.trouble);
+  // A failed request must not look like a user without roles, or a role without permissions.
+  const troubles: GatewayTrouble[] = [];
   return {
     type: 'auth',
     enabled: await isEnabled(reader, member),
@@ -34,12 +36,14 @@ export async function readUsers(reader: RealClusterReader, { member }: AuthQuery
     users: await Promise.all(
       users.answer.users.slice(0, NAMES_MAX).map(async (name) => {
         const response = await callMember(reader, member, AuthService.UserGet, { name });
+        if ('trouble' in response) troubles.push(response.trouble);
         return { name, roles: 'trouble' in response ? [] : response.answer.roles };
       }),
     ),
     roles: await Promise.all(
       roles.answer.roles.slice(0, NAMES_MAX).map(async (role) => {
         const response = await callMember(reader, member, AuthService.RoleGet, { role });
+        if ('trouble' in response) troubles.push(response.trouble);
         const permissions = 'trouble' in response ? [] : response.answer.perm;
         return {
           name: role,
@@ -47,7 +51,7 @@ export async function readUsers(reader: RealClusterReader, { member }: AuthQuery
         };
       }),
     ),
-    ...answered(member),
+    ...answered(member, troubles[0]),
   };
 }
 
@@ -56,5 +60,5 @@ async function isEnabled(reader: RealClusterReader, member: string): Promise<boo
   const status = await callMember(reader, member, AuthService.AuthStatus);
   if ('answer' in status) return status.answer.enabled;
   const signedIn = await callMember(reader, member, AuthService.Authenticate);
-  return 'answer' in signedIn || !signedIn.trouble.detail.includes(AUTH_DISABLED);
+  return 'answer' in signedIn || !isError(signedIn.trouble, ERRORS.AuthNotEnabled);
 }

@@ -3,8 +3,10 @@
  * alone.
  */
 
-import { ERRORS } from '#api/errors.ts';
-import type { AskGateway, GatewayAnswer, GatewayQuestion } from '#real/gateway.ts';
+import { Code, ERRORS } from '#api/errors.ts';
+import { gatewayMethod } from '#api/json/gateway.ts';
+import { ClusterService, MaintenanceService } from '#api/rpc.ts';
+import { isError, type AskGateway, type GatewayAnswer, type GatewayQuestion, type GatewayTrouble } from '#real/gateway.ts';
 import { authenticateAnswer, readAnswer } from '#real/gateway-answers.ts';
 import { isReadingPath } from '#real/reading.ts';
 
@@ -21,9 +23,13 @@ const TOKEN_ERRORS = [ERRORS.InvalidAuthToken, ERRORS.UserEmpty, ERRORS.AuthOldR
 /** Matched without the prefix, since etcd can also pass on the auth store's own errors. */
 const TOKEN_TEXTS = [...TOKEN_ERRORS.map(({ message }) => message.replace('etcdserver: ', '')), 'auth: revision in header is old'];
 const isTokenExpired = (detail: string): boolean => TOKEN_TEXTS.some((text) => detail.includes(text));
-const AUTH_DISABLED = /authentication is not enabled/;
+/** Most etcd releases answer these without a token. They are tried that way first, since signing in needs a quorum. */
+const PUBLIC_METHODS: ReadonlySet<unknown> = new Set([MaintenanceService.Status, ClusterService.MemberList]);
+const needsUser = (answer: GatewayAnswer): boolean =>
+  answer.type === 'trouble' &&
+  (isTokenExpired(answer.detail) || answer.code === Code.PermissionDenied || answer.code === Code.Unauthenticated);
 
-type SignedIn = { readonly token: string | undefined } | { readonly refused: GatewayAnswer };
+type SignedIn = { readonly token: string | undefined } | { readonly refused: GatewayTrouble };
 
 /** The answer to a write without `--write`. */
 const READS_ONLY: GatewayAnswer = {
@@ -38,6 +44,8 @@ export class Session {
   readonly #user: User | undefined;
   readonly mayWrite: boolean;
   readonly #signedIn = new Map<string, { readonly at: number; readonly answer: Promise<SignedIn> }>();
+  /** The endpoints whose last sign-in succeeded. */
+  readonly #accepted = new Set<string>();
 
   /** @param mayWrite allows requests that change the cluster */
   constructor(ask: AskGateway, user: User | undefined, mayWrite: boolean) {
@@ -49,6 +57,10 @@ export class Session {
   /** @param body of a POST; undefined: a GET */
   async ask(url: string, path: string, body: unknown, millis: number, until?: GatewayQuestion['until']): Promise<GatewayAnswer> {
     if (!this.mayWrite && body !== undefined && !isReadingPath(path)) return READS_ONLY;
+    if (body === undefined || PUBLIC_METHODS.has(gatewayMethod(path))) {
+      const anonymous = await this.#ask({ url, path, body, token: undefined, millis, until });
+      if (this.#user === undefined || !needsUser(anonymous)) return anonymous;
+    }
     const signedIn = await this.#signIn(url);
     if ('refused' in signedIn) return signedIn.refused;
     const answer = await this.#ask({ url, path, body, token: signedIn.token, millis, until });
@@ -58,16 +70,28 @@ export class Session {
     return 'refused' in again ? again.refused : this.#ask({ url, path, body, token: again.token, millis, until });
   }
 
+  /** Signs in unless that has been done. Returns the error if it fails. */
+  async checkSignIn(url: string): Promise<GatewayTrouble | undefined> {
+    const signedIn = await this.#signIn(url);
+    return 'refused' in signedIn ? signedIn.refused : undefined;
+  }
+
+  /** Whether requests to this endpoint have yet to sign in. */
+  needsSignIn(url: string): boolean {
+    return this.#user !== undefined && !this.#accepted.has(url);
+  }
+
   #signIn(url: string): Promise<SignedIn> {
     if (this.#user === undefined) return Promise.resolve({ token: undefined });
     const known = this.#signedIn.get(url);
     if (known !== undefined && performance.now() - known.at < RETRY_MILLIS) return known.answer;
     const answer = this.#authenticate(url, this.#user);
     this.#signedIn.set(url, { at: Infinity, answer });
+    this.#accepted.delete(url);
     void answer.then((found) => {
-      if (!('refused' in found)) return;
-      // Network failures are retried without delay.
-      if (found.refused.type === 'trouble' && found.refused.kind !== 'said') this.#signedIn.delete(url);
+      if (!('refused' in found)) this.#accepted.add(url);
+      // Network failures and a missing quorum are retried without delay.
+      else if (found.refused.kind !== 'said' || found.refused.code === Code.Unavailable) this.#signedIn.delete(url);
       else this.#signedIn.set(url, { at: performance.now(), answer });
     });
     return answer;
@@ -76,6 +100,7 @@ export class Session {
   async #authenticate(url: string, user: User): Promise<SignedIn> {
     const answer = await this.#ask({ url, path: '/v3/auth/authenticate', body: user, token: undefined, millis: SIGN_IN_MILLIS });
     if (answer.type === 'ok') return { token: readAnswer(authenticateAnswer, answer.text)?.token };
-    return AUTH_DISABLED.test(answer.detail) ? { token: undefined } : { refused: answer };
+    if (isError(answer, ERRORS.AuthNotEnabled)) return { token: undefined };
+    return { refused: answer.kind === 'silent' ? { ...answer, detail: `signing in, which needs a quorum: ${answer.detail}` } : answer };
   }
 }

@@ -16,9 +16,16 @@ export type Trouble =
   /** It closed the connection: it wants TLS, or has none. */
   | 'wants-tls'
   | 'has-no-tls'
-  /** Its certificate is not trusted, or it wants one of the client. */
+  /** Its certificate is not trusted, or was issued for a different host. */
   | 'not-trusted'
+  | 'wrong-name'
+  /** The client certificate is missing or not accepted. */
   | 'wants-certificate'
+  | 'rejects-certificate'
+  /** The JSON gateway rejects client certificates with a common name while authentication is enabled. */
+  | 'common-name'
+  /** A browser can read `/version` but not the gateway's response, which is how `common-name` looks from there. */
+  | 'gateway-blocked'
   | 'not-etcd'
   | 'too-old'
   /** An etcd whose JSON gateway is not there: its port for other members, or it was started without one. */
@@ -28,6 +35,8 @@ export type Trouble =
   /** A browser does not say more. */
   | 'no-answer'
   | 'too-large'
+  /** Any other error. Only its detail is known. */
+  | 'failed'
   /** In etcd's own words. */
   | 'said';
 
@@ -75,6 +84,10 @@ export interface RealCluster {
   readonly id: string;
   readonly members: readonly RealMember[];
   readonly endpoints: readonly RealEndpoint[];
+  /** Why the member list could not be read. If set, `members` may be incomplete or out of date. */
+  readonly memberListError?: string;
+  /** Set if the user cannot sign in because no member has a leader. */
+  readonly isSignInBlocked?: true;
 }
 
 /** Asks for a {@link RealCluster}; everything else is a query of the data views. */

@@ -37,7 +37,7 @@ export function AttachForm({ attach, hasFiles, words }: AttachFormProps): JSX.El
       <details>
         <summary>{hasFiles ? words.more : words.user}</summary>
         <div className="fields fields-wrap">
-          <TextField label={words.user} value={query.user} onChange={(user) => set({ user })} />
+          <TextField label={words.user} value={query.user} onChange={(user) => set({ user })} required={query.password !== ''} />
           <label className="field field-grow">
             <span>{words.password}</span>
             <input type="password" autoComplete="off" value={query.password} onChange={({ target }) => set({ password: target.value })} />

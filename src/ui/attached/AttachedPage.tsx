@@ -9,7 +9,7 @@ import { ConfirmLine, type PendingConfirmations } from '#ui/attached/ConfirmLine
 import { CopyForm, type CopyActions } from '#ui/attached/CopyForm.tsx';
 import { PageTools } from '#ui/attached/PageTools.tsx';
 import { leaderOf } from '#ui/attached/real-frame.ts';
-import { RealMembers, Troubles } from '#ui/attached/RealMembers.tsx';
+import { RealMembers, Troubles, Warnings } from '#ui/attached/RealMembers.tsx';
 import { RealRing } from '#ui/attached/RealRing.tsx';
 import { EMPTY_TAPE, withEarlier, withSample, type SampleStore, type SeenTape } from '#ui/attached/seen-tape.ts';
 import { SeenTimeline } from '#ui/attached/SeenTimeline.tsx';
@@ -121,6 +121,7 @@ export function AttachedPage({ look, kept, sourceOf, agreement, ...copying }: At
             {words.lost}
           </p>
         )}
+        {cluster !== undefined && <Warnings cluster={cluster} words={words} />}
         {cluster !== undefined && <Troubles cluster={cluster} words={words} />}
         <div className="attached-parts">
           <div className="attached-data">

@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import type { RealCluster, RealMember } from '#view/attached.ts';
 import type { AttachedWords } from '#words/page/english-attached.ts';
-import { nameIn, stateOf } from '#ui/attached/real-frame.ts';
+import { missingQuorum, nameIn, stateOf } from '#ui/attached/real-frame.ts';
 import { sizeText } from '#ui/data/parts/size-text.ts';
 import { TableHead } from '#ui/TableHead.tsx';
 
@@ -61,6 +61,22 @@ export function RealMembers({ cluster, words }: Props): JSX.Element {
         </tbody>
       </table>
     </div>
+  );
+}
+
+/** Warns about a missing quorum, and about information that could not be read. */
+export function Warnings({ cluster, words }: Props): JSX.Element {
+  const missing = missingQuorum(cluster);
+  return (
+    <>
+      {missing !== undefined && <p className="data-error">{words.noQuorum(missing.answering, missing.voters, missing.quorum)}</p>}
+      {cluster.isSignInBlocked === true && <p className="data-error">{words.signInBlocked}</p>}
+      {cluster.memberListError !== undefined && (
+        <p className="data-error">
+          {words.noMemberList} <small className="quiet">({cluster.memberListError})</small>
+        </p>
+      )}
+    </>
   );
 }
 

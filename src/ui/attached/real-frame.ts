@@ -34,6 +34,16 @@ export function leaderOf(cluster: RealCluster): { readonly id: string; readonly 
   return { id: newest.leader, name: member === undefined ? newest.leader : nameIn(cluster, member), term: newest.term };
 }
 
+/** Returns the vote counts if no leader is known and fewer voters respond than an election needs. */
+export function missingQuorum(cluster: RealCluster): Readonly<Record<'answering' | 'voters' | 'quorum', number>> | undefined {
+  const voters = cluster.members.filter(({ isLearner }) => !isLearner);
+  const answering = voters.filter(({ status }) => status !== undefined).length;
+  const quorum = Math.floor(voters.length / 2) + 1;
+  return voters.length > 0 && answering < quorum && leaderOf(cluster) === undefined
+    ? { answering, voters: voters.length, quorum }
+    : undefined;
+}
+
 export function realMemberView(cluster: RealCluster, member: RealMember): MemberView {
   const { status } = member;
   const state = stateOf(member);

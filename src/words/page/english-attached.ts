@@ -8,16 +8,23 @@ const TROUBLES: Readonly<Record<Trouble, string>> = {
   'unknown-host': 'no machine has this name',
   unreachable: 'there is no route to it',
   'wants-tls': 'closes the connection: it seems to want TLS, an address that begins with https://',
-  'has-no-tls': 'does not speak TLS: its address probably begins with http://',
+  'has-no-tls': 'does not complete the TLS handshake: its address may begin with http://',
   'not-trusted': 'has a certificate that this machine does not trust',
+  'wrong-name': 'has a certificate for a different host name or IP address',
   'wants-certificate': 'requires a client certificate',
+  'rejects-certificate': 'rejects the client certificate',
+  'common-name':
+    'rejects client certificates with a common name at its JSON gateway. They need gRPC: run etcd-playground --attach with the client port',
+  'gateway-blocked':
+    'is etcd, but blocks requests to its JSON gateway. etcd does this when authentication is enabled and the client certificate has a common name. Run etcd-playground --attach, which uses gRPC',
   'not-etcd': 'answers, but not like etcd: is this the client port?',
   'too-old': 'runs an etcd older than 3.4',
-  'no-gateway': 'is etcd, but has no JSON gateway there: is this its client port, and not its peer port?',
+  'no-gateway': 'is etcd, but has no JSON gateway there: this may be its peer port, or the gateway is disabled',
   'other-cluster': 'is not in the same cluster as the first address that answered',
   'no-answer':
-    'does not answer this browser: nothing is listening there, its certificate is not trusted, or its --cors leaves this site out',
+    'does not answer this browser: nothing is listening there, its certificate is not trusted, it requires a client certificate, or its --cors leaves this site out',
   'too-large': 'gives an answer that is too large',
+  failed: 'returns an unexpected error',
   said: 'refuses',
 };
 
@@ -82,6 +89,10 @@ export const englishAttached = {
   looking: 'Asking the cluster…',
   leads: (leader: string, term: number): string => `${leader} leads in term ${term}`,
   noLeader: 'No responding member knows of a leader',
+  noQuorum: (answering: number, voters: number, quorum: number): string =>
+    `Only ${answering} of ${voters} voting members responded, and a quorum needs ${quorum}. Without a quorum, writes and linearizable reads fail.`,
+  signInBlocked: 'Signing in needs a quorum, so keys, leases and users cannot be read until there is a leader.',
+  noMemberList: 'The member list could not be read, so it may be incomplete or out of date.',
   nobody: 'Nobody answers',
   lost: 'The etcd-playground command is not answering: this view is out of date. If it was restarted, open the address that it printed.',
   ring: 'The members and their terms',
