@@ -24,7 +24,7 @@ export interface Certificates {
 }
 
 /** The caller removes the folder. */
-export function makeCertificates(): Certificates {
+export function makeCertificates(commonName = 'own'): Certificates {
   const folder = mkdtempSync(join(tmpdir(), 'certificates-'));
   const file = (name: string): string => join(folder, name);
   const openssl = (...args: readonly string[]): unknown => execFileSync(PROGRAM, args, { stdio: 'ignore' });
@@ -37,7 +37,7 @@ export function makeCertificates(): Certificates {
     string,
   ]; // as many
   openssl('req', '-x509', ...NEW_KEY, '-keyout', caKey, '-out', ca, '-subj', '/CN=authority', '-days', '2');
-  openssl('req', ...NEW_KEY, '-keyout', key, '-out', request, '-subj', '/CN=own');
+  openssl('req', ...NEW_KEY, '-keyout', key, '-out', request, '-subj', `/CN=${commonName}`);
   const signed = ['-CA', ca, '-CAkey', caKey, '-set_serial', '1', '-days', '2', '-extfile', file('extensions')];
   openssl('x509', '-req', '-in', request, '-out', cert, ...signed);
   return { folder, ca, cert, key };
