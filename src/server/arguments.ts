@@ -18,6 +18,9 @@ export interface HeadlessArguments {
   readonly command: readonly string[];
 }
 
+type AccessArguments = Readonly<Partial<Record<keyof typeof ACCESS, string | undefined>>>;
+type Environment = Readonly<Record<string, string | undefined>>;
+
 export interface SiteArguments {
   readonly type: 'site';
   readonly host: string;
@@ -30,8 +33,8 @@ export interface SiteArguments {
   readonly attach?: readonly string[] | undefined;
   /** Whether pages may change real clusters. */
   readonly write: boolean;
-  /** Certificate files and `user[:password]` for that cluster. */
-  readonly access?: Readonly<Partial<Record<'cacert' | 'cert' | 'key' | 'user', string | undefined>>> | undefined;
+  /** Certificate files and credentials for that cluster. */
+  readonly access?: AccessArguments | undefined;
 }
 
 export type Arguments =
@@ -49,7 +52,13 @@ const HEADLESS = {
   save: { type: 'string' },
 } as const;
 /** Named as in etcdctl. */
-const ACCESS = { cacert: { type: 'string' }, cert: { type: 'string' }, key: { type: 'string' }, user: { type: 'string' } } as const;
+const ACCESS = {
+  cacert: { type: 'string' },
+  cert: { type: 'string' },
+  key: { type: 'string' },
+  user: { type: 'string' },
+  password: { type: 'string' },
+} as const;
 const SITE = {
   port: { type: 'string' },
   host: { type: 'string' },
@@ -82,16 +91,44 @@ function whole(name: string, text: string | undefined, min: number, max: number)
   return value;
 }
 
-function endpointsOf(text: string, { cacert, cert, key }: NonNullable<SiteArguments['access']>): readonly string[] {
+/** Reads a flag or its ETCDCTL_ variable. As in etcdctl, an empty variable counts as unset. */
+function flagOrVariable(name: keyof AccessArguments, flags: AccessArguments, env: Environment): string | undefined {
+  const variable = `ETCDCTL_${name.toUpperCase()}`;
+  const [flag, inherited] = [flags[name], env[variable] === '' ? undefined : env[variable]];
+  if (flag === '') throw new UsageError(`--${name} must not be empty`);
+  if (flag !== undefined && inherited !== undefined && flag !== inherited)
+    throw new UsageError(`--${name} conflicts with ${variable}. Remove the flag or unset the variable.`);
+  return flag ?? inherited;
+}
+
+function accessOf(flags: AccessArguments, env: Environment): AccessArguments {
+  const read = (name: keyof AccessArguments): string | undefined => flagOrVariable(name, flags, env);
+  const files = { cacert: read('cacert'), cert: read('cert'), key: read('key') };
+  if ((files.cert === undefined) !== (files.key === undefined)) throw new UsageError('--cert and --key need each other');
+  const [user, password] = [read('user'), read('password')];
+  if (user === undefined) {
+    if (flags.password !== undefined) throw new UsageError('--password needs --user');
+    return files;
+  }
+  // As in etcdctl, a separate password makes any colon part of the name.
+  if (password !== undefined) return { ...files, user, password };
+  const [, name, inline] = /^([^:]+):(.+)$/s.exec(user) ?? [];
+  if (name === undefined) throw new UsageError('--user needs a name and a password. Set ETCDCTL_PASSWORD, or use NAME:PASSWORD.');
+  return { ...files, user: name, password: inline };
+}
+
+function attachOf(text: string, flags: AccessArguments, env: Environment): Pick<SiteArguments, 'attach' | 'access'> {
+  const access = accessOf(flags, env);
+  const requiresTls = /^(?:0|f|false)$/i.test(env['ETCDCTL_INSECURE_TRANSPORT'] ?? '');
   try {
-    return readEndpoints(text, { ca: cacert, cert, key });
+    return { attach: readEndpoints(text, { ca: access.cacert, cert: access.cert, key: access.key, requiresTls }), access };
   } catch (error) {
     throw new UsageError(`--attach: ${error instanceof Error ? error.message : String(error)}`);
   }
 }
 
-/** Reads the words after the command's name. */
-export function readArguments(args: readonly string[]): Arguments {
+/** Reads the words after the command's name. @param env supplies the ETCDCTL_ variables for `--attach` */
+export function readArguments(args: readonly string[], env: Environment = {}): Arguments {
   const cut = args.indexOf('--');
   const command = cut === -1 ? [] : args.slice(cut + 1);
   try {
@@ -111,12 +148,11 @@ export function readArguments(args: readonly string[]): Arguments {
       const [extra = command[0]] = positionals;
       if (extra !== undefined) throw new UsageError(`${JSON.stringify(extra)}: files and commands need --headless`);
       const host = values.host ?? '127.0.0.1';
-      const attach = values.attach === undefined ? undefined : endpointsOf(values.attach, values);
+      const { attach, access } = values.attach === undefined ? {} : attachOf(values.attach, values, env);
       if (attach !== undefined && !LOCAL.includes(host))
         throw new UsageError('--attach shows a real cluster to this machine alone: leave out --host');
       const accessFlag = Object.keys(ACCESS).find((name) => Object.hasOwn(values, name));
       if (attach === undefined && accessFlag !== undefined) throw new UsageError(`--${accessFlag} needs --attach`);
-      if ((values.cert === undefined) !== (values.key === undefined)) throw new UsageError('--cert and --key need each other');
       return {
         type: 'site',
         host,
@@ -125,7 +161,7 @@ export function readArguments(args: readonly string[]): Arguments {
         open: values['no-open'] !== true,
         attach,
         write: values.write === true,
-        ...(attach === undefined ? {} : { access: { cacert: values.cacert, cert: values.cert, key: values.key, user: values.user } }),
+        ...(access === undefined ? {} : { access }),
       };
     }
     if (positionals.length > 1) throw new UsageError(`one scenario file, not ${JSON.stringify(positionals[1])} too`);
@@ -190,8 +226,9 @@ Attached:
   --cacert FILE     trust servers with certificates of this authority
   --cert FILE, --key FILE
                     certificate and key to show to servers
-  --user NAME[:PASSWORD]
-                    sign in; the password may stand in ETCDCTL_PASSWORD instead
+  --user NAME[:PASSWORD], --password PASSWORD
+                    authenticate as NAME
+  ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY, ETCDCTL_USER and ETCDCTL_PASSWORD can replace these flags.
 
   --help, --version
 `;

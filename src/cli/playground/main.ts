@@ -21,7 +21,7 @@ const BUILT: PageSource = { openFiles: () => builtFiles(join(packageFolder(), 'd
 
 /** @returns the exit code */
 export async function main(args: readonly string[], page: PageSource = BUILT): Promise<number> {
-  const read = readArguments(args);
+  const read = readArguments(args, process.env);
   switch (read.type) {
     case 'error':
       console.error(`etcd-playground: ${read.message}\nTry: etcd-playground --help`);

@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
-import { createSecureContext } from 'node:tls';
 
 import open from 'open';
 
 import type { SiteArguments } from '#server/arguments.ts';
 import type { AttachQuery } from '#view/attached.ts';
 import { readEndpoints } from '#real/endpoints.ts';
+import { readAccess } from '#server/attach/access.ts';
 import { AttachedAnswers } from '#server/attach/page-answers.ts';
 import type { RealClusterReader } from '#real/real-cluster.ts';
 import { readerFrom } from '#server/attach/gateway.ts';
@@ -25,6 +25,7 @@ export interface PageSource {
 }
 
 const MEMBERS_MAX = 9;
+const EXIT_DELAY_MILLIS = 500;
 const LOCAL = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/;
 const EVERYWHERE = new Set(['0.0.0.0', '::']);
 
@@ -60,25 +61,20 @@ const stopped = (): Promise<void> =>
   });
 
 /** What the command line says of a cluster, as a page would. @throws Error if a file cannot be read */
-function queryOf(endpoints: readonly string[], { cacert, cert, key, user = '' }: SiteArguments['access'] = {}): AttachQuery {
-  const read = (file: string | undefined): string => (file === undefined ? '' : readFileSync(file, 'utf8'));
-  const [name = '', ...password] = user.split(':');
-  return {
-    endpoints: endpoints.join(','),
-    user: name,
-    password: password.length > 0 ? password.join(':') : (process.env['ETCDCTL_PASSWORD'] ?? ''),
-    ca: read(cacert),
-    cert: read(cert),
-    key: read(key),
+function queryOf(endpoints: readonly string[], { cacert, cert, key, user = '', password = '' }: SiteArguments['access'] = {}): AttachQuery {
+  const read = (file: string | undefined): string => {
+    if (file === undefined) return '';
+    const text = readFileSync(file, 'utf8');
+    if (text === '') throw new Error(`${file} is empty`);
+    return text;
   };
+  return { endpoints: endpoints.join(','), user, password, ca: read(cacert), cert: read(cert), key: read(key) };
 }
 
 /** @throws Error if something is no certificate or key */
-function readerFor({ endpoints, user, password, ca, cert, key }: AttachQuery, mayWrite: boolean): RealClusterReader {
-  const pem = (text: string): Buffer | undefined => (text === '' ? undefined : Buffer.from(text));
-  const access = { ca: pem(ca), cert: pem(cert), key: pem(key) };
-  createSecureContext(access);
-  return readerFrom(readEndpoints(endpoints, { ca, cert, key }), access, user === '' ? undefined : { name: user, password }, mayWrite);
+function readerFor(query: AttachQuery, mayWrite: boolean): RealClusterReader {
+  const user = query.user === '' ? undefined : { name: query.user, password: query.password };
+  return readerFrom(readEndpoints(query.endpoints, query), readAccess(query), user, mayWrite);
 }
 
 /** What the user can do with the page. */
@@ -139,5 +135,7 @@ export async function runSite(given: SiteArguments, { openFiles, loopback, port 
   await done;
   await connection.close();
   await site.close();
+  // grpc-js cannot abort a TCP connect, so an unreachable member would keep the process alive for minutes.
+  setTimeout(() => process.exit(), EXIT_DELAY_MILLIS).unref();
   return 0;
 }

@@ -5,6 +5,7 @@ import { readArguments } from '#server/arguments.ts';
 import { readData } from '#real/read-data.ts';
 import type { RealClusterReader } from '#real/real-cluster.ts';
 import { runLine } from '#real/run-line.ts';
+import { readAccess } from '#server/attach/access.ts';
 import { readerFrom } from '#server/attach/gateway.ts';
 import { makeCertificates, OPENSSL } from '#server/testing/certificates.ts';
 import { ETCD_RELEASES } from '#server/testing/etcd-releases.ts';
@@ -29,8 +30,31 @@ async function leader(reader: RealClusterReader): Promise<string> {
 describe('the command line', () => {
   it('names certificates and the user as etcdctl does', () => {
     expect(readArguments(['--attach', 'a:1', '--cacert', 'x', '--cert=y', '--key=z', '--user', 'root:p:q'])).toMatchObject({
-      access: { cacert: 'x', cert: 'y', key: 'z', user: 'root:p:q' },
+      access: { cacert: 'x', cert: 'y', key: 'z', user: 'root', password: 'p:q' },
     });
+  });
+
+  it('reads the ETCDCTL_ variables, but only for --attach', () => {
+    const env = { ETCDCTL_CACERT: 'x', ETCDCTL_CERT: 'y', ETCDCTL_KEY: 'z', ETCDCTL_USER: 'root:p', ETCDCTL_PASSWORD: '' };
+    expect(readArguments(['--attach', 'a:1', '--cacert', 'x'], env)).toMatchObject({
+      attach: ['https://a:1'],
+      access: { cacert: 'x', cert: 'y', key: 'z', user: 'root', password: 'p' },
+    });
+    expect(readArguments(['--attach', 'a:1'], { ETCDCTL_INSECURE_TRANSPORT: 'false' })).toMatchObject({ attach: ['https://a:1'] });
+    expect(readArguments([], env)).toEqual(readArguments([]));
+    expect(readArguments(['--attach', 'a:1', '--cacert', 'other'], env)).toMatchObject({
+      message: expect.stringContaining('--cacert conflicts with ETCDCTL_CACERT'),
+    });
+  });
+
+  it('keeps a colon in the user name if the password is given separately', () => {
+    const expected = { access: { user: 'a:b', password: 'p' } };
+    expect(readArguments(['--attach', 'a:1', '--user', 'a:b'], { ETCDCTL_PASSWORD: 'p' })).toMatchObject(expected);
+    expect(readArguments(['--attach', 'a:1', '--user', 'a:b', '--password', 'p'])).toMatchObject(expected);
+  });
+
+  it('uses the first scheme of the list for endpoints that have none', () => {
+    expect(readArguments(['--attach', 'a:1,HTTPS://b:2,c:3'])).toMatchObject({ attach: ['https://a:1', 'https://b:2', 'https://c:3'] });
   });
 
   it.each([[['--cacert', 'x']], [['--cert', 'y', '--key', 'z']]])('never connects without TLS when given %j', (flags) => {
@@ -44,10 +68,22 @@ describe('the command line', () => {
   it.each([
     [['--user', 'root'], '--user needs --attach'],
     [['--attach', 'a:1', '--cert', 'x'], '--cert and --key need each other'],
+    [['--attach', 'a:1', '--cacert', ''], '--cacert must not be empty'],
+    [['--attach', 'a:1', '--password', 'p'], '--password needs --user'],
+    [['--attach', 'a:1', '--user', 'root'], '--user needs a name and a password. Set ETCDCTL_PASSWORD, or use NAME:PASSWORD.'],
+    [['--attach', 'a:1', '--user', ':p'], '--user needs a name and a password. Set ETCDCTL_PASSWORD, or use NAME:PASSWORD.'],
     [['--headless', '--cacert', 'x'], '--cacert is nothing for --headless'],
   ])('says what is wrong: %j', (args, message) => {
     expect(readArguments(args)).toMatchObject({ type: 'error', message });
   });
+});
+
+it.each([
+  [{ ca: 'not a certificate', cert: '', key: '' }, 'contains no certificate'],
+  [{ ca: '', cert: 'a certificate', key: '' }, 'must be given together'],
+  [{ ca: '', cert: '', key: 'a key' }, 'must be given together'],
+])('rejects TLS files that Node would ignore: %j', (files, message) => {
+  expect(() => readAccess(files)).toThrow(message);
 });
 
 for (const release of ETCD_RELEASES)
@@ -104,6 +140,13 @@ for (const release of ETCD_RELEASES)
         (await readerFrom(urls, access).look()).endpoints[0]?.trouble?.kind;
       expect(await trouble(etcd.endpoints, {})).toBe('not-trusted');
       expect(await trouble(etcd.endpoints, { ca })).toBe('wants-certificate');
+      const byName = etcd.endpoints.map((url) => url.replace('127.0.0.1', 'localhost'));
+      expect(await trouble(byName, { ca, cert, key })).toBe('wrong-name');
+      const other = makeCertificates();
+      ends.push(() => rmSync(other.folder, { recursive: true }));
+      expect(await trouble(etcd.endpoints, { ca, cert: readFileSync(other.cert), key: readFileSync(other.key) })).toBe(
+        'rejects-certificate',
+      );
       expect(
         await trouble(
           etcd.endpoints.map((url) => url.replace('https', 'http')),
