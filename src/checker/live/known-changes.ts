@@ -7,6 +7,8 @@ import { BoundedMap, type SavedBlock, type SavedMap } from '#checker/report/boun
 const CHANGES_MAX = 10_000;
 /** Longer values are remembered as a prefix and a hash, to keep checkpoints small. */
 const VALUE_MAX = 32;
+/** Changes of longer keys are not remembered, so that the limit on changes also limits bytes. */
+const KEY_MAX = 1024;
 
 /** A change of a key, as a client saw it. */
 export interface KnownChange {
@@ -39,6 +41,7 @@ export class KnownChanges {
   /** Records a change. Returns the earlier record of the same change if the two contradict each other. */
   learn(change: KnownChange & { readonly key: string }): KnownChange | undefined {
     const { key, revision, by } = change;
+    if (key.length > KEY_MAX) return undefined;
     const id = idOf(key, revision);
     const value = change.value === undefined ? undefined : shortened(change.value);
     const whole = change.whole && { create: change.whole.create, version: change.whole.version, lease: change.whole.lease };
@@ -86,7 +89,8 @@ function shortened(value: string): string {
   if (value.length <= VALUE_MAX) return value;
   let hash = 0x811c9dc5;
   for (let i = VALUE_MAX; i < value.length; i++) hash = Math.imul(hash ^ value.charCodeAt(i), 0x01000193);
-  return `${value.slice(0, VALUE_MAX)} ${value.length} ${hash}`;
+  // Joining copies the prefix. In V8, a concatenated slice would keep the whole value alive.
+  return [value.slice(0, VALUE_MAX), value.length, hash].join(' ');
 }
 
 const isSameWhole = (a: KnownChange['whole'], b: KnownChange['whole']): boolean =>
