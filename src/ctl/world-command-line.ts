@@ -51,6 +51,7 @@ export function worldCommandLine(command: WorldCommand): string | undefined {
     case 'freeze':
     case 'thaw':
     case 'wipe':
+    case 'trim':
     case 'isolate':
       return `play ${command.type} ${command.nodes.join(' ')}`;
     case 'timeout':

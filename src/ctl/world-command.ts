@@ -97,6 +97,8 @@ export type WorldCommand =
   | { readonly type: 'freeze'; readonly nodes: readonly NodeRef[] }
   | { readonly type: 'thaw'; readonly nodes: readonly NodeRef[] }
   | { readonly type: 'wipe'; readonly nodes: readonly NodeRef[] }
+  /** Takes a Raft snapshot now and frees the log behind it. */
+  | { readonly type: 'trim'; readonly nodes: readonly NodeRef[] }
   /** Members of different sides do not reach each other; members in no side form one more side. */
   | { readonly type: 'partition'; readonly sides: readonly (readonly NodeRef[])[] }
   | { readonly type: 'isolate'; readonly nodes: readonly NodeRef[] }

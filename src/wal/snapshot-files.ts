@@ -72,10 +72,10 @@ export function loadNewestSnapshot(disk: Disk, known: readonly SnapshotMark[]): 
   return { file: undefined, broken };
 }
 
-/** Deletes all but the newest {@link SNAPSHOTS_KEPT} snapshots. @returns the deleted names */
-export function purgeSnapshots(disk: Disk): readonly string[] {
+/** Deletes all but the newest `keep` snapshots. @returns the deleted names */
+export function purgeSnapshots(disk: Disk, keep = SNAPSHOTS_KEPT): readonly string[] {
   const names = disk.list().filter((name) => parseSnapshotName(name) !== undefined);
-  const old = names.toSorted((a, b) => (parseSnapshotName(b)?.index ?? 0) - (parseSnapshotName(a)?.index ?? 0)).slice(SNAPSHOTS_KEPT);
+  const old = names.toSorted((a, b) => (parseSnapshotName(b)?.index ?? 0) - (parseSnapshotName(a)?.index ?? 0)).slice(keep);
   for (const name of old) disk.remove(name);
   return old;
 }

@@ -154,12 +154,12 @@ export class Wal {
     if (bytes.length === 0) return 0;
     this.#disk.append(this.#segment.name, bytes);
     this.#segmentBytes += bytes.length;
-    if (this.#segmentBytes >= this.#segmentBytesMax) this.#cut();
+    if (this.#segmentBytes >= this.#segmentBytesMax) this.cut();
     return bytes.length;
   }
 
   /** Begins the next segment: checksum so far, metadata, hard state. The old one is flushed first, as etcd does. */
-  #cut(): void {
+  cut(): void {
     this.#disk.flush();
     const sequence = this.#segment.sequence + 1;
     const index = this.#lastIndex + 1;

@@ -64,6 +64,7 @@ export const FAULT_COMMANDS: Readonly<Record<string, FaultEntry>> = {
   freeze: { flags: {}, read: onActors((nodes) => ({ type: 'freeze', nodes })) },
   thaw: { flags: {}, read: onActors((nodes) => ({ type: 'thaw', nodes })) },
   wipe: { flags: {}, read: onNodes((nodes) => ({ type: 'wipe', nodes })) },
+  trim: { flags: {}, read: onNodes((nodes) => ({ type: 'trim', nodes })) },
   isolate: { flags: {}, read: onActors((nodes) => ({ type: 'isolate', nodes })) },
   timeout: {
     flags: { 'step-down': 'switch' },

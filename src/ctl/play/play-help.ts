@@ -19,6 +19,7 @@ play disk NODE… --latency 20ms | --backend-latency 20ms     RANGE: 20ms, 5ms..
 play disk NODE… --full | --fail-fsync          until --full=false, --fail-fsync=false
 play disk NODE… --tear BYTES                   what the next loss of power leaves of a write that was not flushed
 play disk NODE… --corrupt[=OFFSET] [--file wal|snap|NAME]     flip a bit of the write-ahead log, or of a snapshot
+play trim NODE…                                take a Raft snapshot now and delete the log behind it
 play clock NODE… --rate 1.2 | --jump 5s        a clock that runs fast or slow, or tells another time of day (--jump=-5s)
 play timeout NODE… [--step-down]               an election timeout now; a leader gives up its role with --step-down
 play timers align|spread [NODE…]               election timers that fire together, or far apart

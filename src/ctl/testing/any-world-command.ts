@@ -81,7 +81,7 @@ const launch = fc
     return { type: 'launch', flags: all };
   });
 
-const onNodes = (type: 'crash' | 'restart' | 'freeze' | 'thaw' | 'wipe' | 'isolate' | 'timeout') =>
+const onNodes = (type: 'crash' | 'restart' | 'freeze' | 'thaw' | 'wipe' | 'trim' | 'isolate' | 'timeout') =>
   nodes.map((list): WorldCommand => ({ type, nodes: list }));
 
 /**
@@ -99,6 +99,7 @@ export const anyWorldCommand: fc.Arbitrary<WorldCommand> = fc.oneof(
       'freeze' as const,
       'thaw' as const,
       'wipe' as const,
+      'trim' as const,
       'isolate' as const,
       'timeout' as const,
     )

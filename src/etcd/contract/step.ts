@@ -203,6 +203,8 @@ export type InboxItem =
   | { readonly type: 'saved'; readonly op: number; readonly cause: EventId }
   /** Forced by `play timeout`: campaign now. `stepDown`: a leader has heard from nobody, and others do nothing. */
   | { readonly type: 'election-timeout'; readonly cause: EventId; readonly stepDown?: true }
+  /** Forced by `play trim`: take a snapshot and free the log behind it. */
+  | { readonly type: 'trim'; readonly cause: EventId }
   /** SIGTERM: it ends by itself, a leader when another one leads. */
   | { readonly type: 'terminate'; readonly cause: EventId }
   /** The process is to die when it next comes to this point; `''` takes that back. */

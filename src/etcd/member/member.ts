@@ -14,6 +14,7 @@ import { decodeMessage } from '#raft/codec/message-codec.ts';
 import type { Disk } from '#wal/disk.ts';
 import { folderDisk } from '#wal/folder-disk.ts';
 import { promoteFor } from '#etcd/cluster/member-changes.ts';
+import { trimLog } from '#etcd/snapshot/trim.ts';
 import { digestOf, restoreParts, saveParts } from '#etcd/member/checkpoint.ts';
 import type {
   DatabaseFacts,
@@ -214,6 +215,9 @@ function takeItem(m: Parts, item: InboxItem): void {
       return;
     case 'terminate':
       onTerminate(m);
+      return;
+    case 'trim':
+      trimLog(m);
       return;
     case 'election-timer':
       setElectionTimer(m, item.ticks);

@@ -20,7 +20,15 @@ export function snapshotIfDue(m: Parts): void {
   const { machine, loop, config } = m;
   if (machine.appliedIndex - loop.snapshotIndex <= config.snapshotCount && !loop.isSnapshotForced) return trimIfDue(m);
   // Entries may be applied before they are in the stable log here: the snapshot waits for them.
-  if (m.log.lastIndex() < machine.appliedIndex) return;
+  if (m.log.lastIndex() >= machine.appliedIndex) takeSnapshot(m);
+}
+
+/**
+ * Takes a snapshot at the applied index, which must be in the stable log.
+ * @param kept how many applied entries stay in the log
+ */
+export function takeSnapshot(m: Parts, kept = m.config.snapshotCatchUpEntries): void {
+  const { machine, loop, config } = m;
   const { appliedIndex: index } = machine;
   const cause = m.out.log('triggering-snapshot', {
     'local-member-id': formatId(m.self),
@@ -45,7 +53,7 @@ export function snapshotIfDue(m: Parts): void {
     cause,
     versionRules(config).logsBootstrap ? 'saved snapshot to disk' : undefined,
   );
-  compactLog(m, index, cause);
+  compactLog(m, index, cause, kept);
 }
 
 /** etcd's memorySnapshotCount. */
@@ -70,9 +78,9 @@ function saveFile(m: Parts, { index, term, data }: Snapshot): number {
 }
 
 /** Drops the entries behind a snapshot but for those that slow followers may still need. */
-function compactLog(m: Parts, index: LogIndex, cause: EventId): void {
+function compactLog(m: Parts, index: LogIndex, cause: EventId, kept = m.config.snapshotCatchUpEntries): void {
   // etcd's first one drops at least the first entry, however many it keeps.
-  const upTo = logIndex(Math.max(1, index - m.config.snapshotCatchUpEntries));
+  const upTo = logIndex(Math.max(1, index - kept));
   if (upTo < m.log.firstIndex()) return;
   const error = m.log.compact(upTo);
   assert(error === undefined, () => `compaction of the log at ${upTo}: ${error}`);

@@ -48,6 +48,7 @@ const ITEM = {
   complaint: 16,
   probed: 17,
   apart: 18,
+  trim: 19,
 } as const;
 const REPLY = { message: 0, end: 1, 'http-head': 2, 'http-body': 3 } as const;
 const TARGETS = ['wal', 'backend', 'snapshot'] as const;
@@ -90,6 +91,7 @@ function writeItem(w: Writer, texts: TextWriter, item: InboxItem): void {
   switch (item.type) {
     case 'wake':
     case 'terminate':
+    case 'trim':
       return;
     case 'election-timeout':
       w.bool(item.stepDown === true);
@@ -219,6 +221,8 @@ function readItem(r: Reader, texts: TextReader): InboxItem {
       return { type: 'election-timer', ticks: r.varint(), cause };
     case ITEM.terminate:
       return { type: 'terminate', cause };
+    case ITEM.trim:
+      return { type: 'trim', cause };
     case ITEM.arm:
       return { type: 'arm', point: crashPointOf(r.text()) ?? '', cause };
     default:

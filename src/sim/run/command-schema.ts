@@ -52,6 +52,7 @@ const commands = v.variant('type', [
   onNodes('freeze'),
   onNodes('thaw'),
   onNodes('wipe'),
+  onNodes('trim'),
   onNodes('isolate'),
   v.object({ type: v.literal('timeout'), nodes: refs, stepDown: v.exactOptional(v.literal(true)) }),
   v.object({ type: v.literal('partition'), sides: v.pipe(v.array(refs), v.minLength(1), v.maxLength(16)) }),

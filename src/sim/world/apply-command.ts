@@ -103,6 +103,14 @@ function planCommand(core: WorldCore, command: WorldCommand): Plan {
         () => undefined,
         (slot, cause) => wipeMember(core, slot, cause),
       );
+    case 'trim':
+      return planMembers(
+        core,
+        command.nodes,
+        'trim',
+        (slot) => (slot.life === 'up' ? undefined : `${slot.name} is not running`),
+        (slot, cause) => slot.inbox.push({ type: 'trim', cause }),
+      );
     case 'timeout':
       return planMembers(
         core,
