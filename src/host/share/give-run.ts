@@ -6,6 +6,7 @@
 
 import { deflateSync } from 'fflate';
 import { toBase64url } from '#host/share/base64url.ts';
+import { requireReadable } from '#host/share/file-size.ts';
 import { bookmarksToText, type GivenBookmark } from '#host/share/given-bookmarks.ts';
 import type { RunHead } from '#host/run/run-head.ts';
 import { encodeRunSpec, type RunSpec } from '#sim/run/spec.ts';
@@ -59,12 +60,16 @@ export function runToFile(spec: RunSpec, { head, view, bookmarks = [], state }: 
   return `{\n${lines.join('')} "commands": [${commands}${commands === '' ? '' : '\n '}]\n}\n`;
 }
 
-/** Both ways of giving a run away; a link that browsers may not carry is left out. */
+/**
+ * Both ways of giving a run away; a link that browsers may not carry is left out.
+ * @throws Error if the file would be too large to open
+ */
 export function shareRun(spec: RunSpec, how: HowGiven): SharedRun {
+  const file = requireReadable(runToFile(spec, how));
   const fragment = runToFragment(spec, how);
   return {
     fragment: fragment.length <= LINK_CHARACTERS_MAX ? fragment : undefined,
     fragmentLength: fragment.length,
-    file: runToFile(spec, how),
+    file,
   };
 }

@@ -1,8 +1,8 @@
 import { Inflate } from 'fflate';
 import { concatBytes, type Bytes } from '#kernel/bytes.ts';
 
-/** Bytes of a run behind a link, inflated. */
-const RUN_BYTES_MAX = 4 * 1024 * 1024;
+/** Bytes of a run behind a link, inflated. Deflate shrinks at most 1,032 times, so every shared link fits. */
+const RUN_BYTES_MAX = 24 * 1024 * 1024;
 
 /** A text says what is wrong. */
 export function inflate(bytes: Bytes): Bytes | string {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToFragment } from '#host/share/give-run.ts';
+import { runToFragment, shareRun } from '#host/share/give-run.ts';
 import { fragmentToRun } from '#host/share/link.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
@@ -47,5 +47,19 @@ describe('a run as a link', () => {
       type: 'ok',
       run: { spec: { ...spec, engine: '999' }, head: undefined, view: {} },
     });
+  });
+});
+
+describe('a large run', () => {
+  const command = { type: 'stdin', process: 'p', data: 'x'.repeat(1024 * 1024), end: false } as const;
+  const share = (mebibytes: number) =>
+    shareRun({ ...spec, commands: Array.from({ length: mebibytes }, () => ({ at: 0, command })) }, { head: undefined, view: {} });
+
+  it('opens from its link if it compresses well enough to get one', () => {
+    expect(fragmentToRun(share(5).fragment ?? '')?.type).toBe('ok');
+  });
+
+  it('is not saved if its file could not be opened', () => {
+    expect(() => share(32)).toThrow('the run is too large');
   });
 });

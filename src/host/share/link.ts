@@ -6,6 +6,7 @@ import { isRecord } from '#kernel/plain.ts';
 import { profileOf } from '#kernel/profile.ts';
 import { bookmarksFromText, checkBookmarks } from '#host/share/given-bookmarks.ts';
 import { fromBase64url } from '#host/share/base64url.ts';
+import { FILE_CHARACTERS_MAX } from '#host/share/file-size.ts';
 import { FILE_FORM, FILE_MARK, HEAD, MARKS, PREFIX, VIEW, type GivenRun } from '#host/share/give-run.ts';
 import { inflate } from '#host/share/inflate.ts';
 import { lineOfPath } from '#host/share/json-lines.ts';
@@ -21,8 +22,6 @@ export type GivenRunResult =
 
 /** Marks the file of a trace, which carries the run that made it. */
 const TRACE_MARK = 'etcd-playground trace';
-/** Characters of a file. */
-const FILE_CHARACTERS_MAX = 32 * 1024 * 1024;
 
 const failed = (message: string, where = ''): { readonly type: 'error'; readonly where: string; readonly message: string } => ({
   type: 'error',

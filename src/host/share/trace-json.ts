@@ -10,6 +10,7 @@ import { equalBytes, fromUtf8, utf8, type Bytes } from '#kernel/bytes.ts';
 import { decodePlain } from '#kernel/plain.ts';
 import { decodeEvent } from '#raft/codec/event-codec.ts';
 import type { ReplayEnvironment } from '#host/past/replay/replica.ts';
+import { FILE_CHARACTERS_MAX, requireReadable } from '#host/share/file-size.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { playInstant } from '#sim/hosts/player.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
@@ -20,6 +21,8 @@ import { decodeTrace, type TraceEvent } from '#trace/event.ts';
 export const TRACE_EVENTS_MAX = 100_000;
 /** Wall µs of replay after which others get their turn. */
 const TURN_MICROS = 40_000;
+const SEPARATOR = ',\n';
+const END = '\n]}\n';
 
 /** 64-bit ids as etcd prints them, bytes as text where they are text. */
 function toJson(_key: string, value: unknown): unknown {
@@ -79,8 +82,9 @@ class Kept {
  *
  * @param spec a run that begins with empty disks; commands after `at` are left out of what the file carries
  * @param at virtual µs; instants up to and with it are played
- * @returns JSON text: `run`, `traceHash` (SHA-256 over the whole trace up to `at`), `omitted` (older events than the
- * newest {@link TRACE_EVENTS_MAX}), `events`
+ * @returns JSON text: `run`, `traceHash` (SHA-256 over the whole trace up to `at`), `omitted` (how many older events
+ * did not fit), `events`
+ * @throws Error if the run alone is too large for a file
  */
 export async function traceJson(environment: ReplayEnvironment, spec: RunSpec, at: number): Promise<string> {
   const kept = new Kept();
@@ -95,8 +99,11 @@ export async function traceJson(environment: ReplayEnvironment, spec: RunSpec, a
     await new Promise<void>((resolve) => environment.after(0, resolve));
     turn = environment.now();
   }
-  const events = kept.events();
-  const head = { 'etcd-playground trace': 1, run, at, traceHash: world.traceHash().hash, omitted: kept.omitted };
-  const lines = events.map((event) => JSON.stringify(openedUp(event), toJson));
-  return `${JSON.stringify(head).slice(0, -1)},"events":[\n${lines.join(',\n')}\n]}\n`;
+  const lines = kept.events().map((event) => JSON.stringify(openedUp(event), toJson));
+  const head = (omitted: number): string =>
+    `${JSON.stringify({ 'etcd-playground trace': 1, run, at, traceHash: world.traceHash().hash, omitted }).slice(0, -1)},"events":[\n`;
+  // Leaves out the oldest events until the file is small enough to be opened again.
+  let room = FILE_CHARACTERS_MAX - head(Number.MAX_SAFE_INTEGER).length - END.length;
+  const first = 1 + lines.findLastIndex((line) => (room -= line.length + SEPARATOR.length) < 0);
+  return requireReadable(head(kept.omitted + first) + lines.slice(first).join(SEPARATOR) + END);
 }
