@@ -5,6 +5,7 @@
  * `N passed, M failed`, exit code 1 if M > 0 or no etcd is installed.
  */
 
+import { exitOnSignals } from '#cli/exit-on-signals.ts';
 import { operationText } from '#cli/differential/operation.ts';
 import { playSequence, shrink, type Played } from '#cli/differential/play.ts';
 import { flagsOf, generate, SEQUENCE_PROFILES, type SequenceProfile } from '#cli/differential/generate.ts';
@@ -110,7 +111,8 @@ async function main(args: readonly string[]): Promise<number> {
   }
   console.error(`${steps} steps compared`);
   console.log(`${read.last - read.first + 1 - failed} passed, ${failed} failed`);
-  return failed === 0 ? 0 : 1;
+  return failed === 0 && steps > 0 ? 0 : 1;
 }
 
+exitOnSignals();
 process.exitCode = await main(process.argv.slice(2));

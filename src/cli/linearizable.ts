@@ -3,7 +3,7 @@
  * is linearizable, by complete search. Files are Jepsen's (EDN, or the lines of its log), porcupine's, or ours
  * (src/history/json-lines.ts). A line a file: `FILE: linearizable`, `FILE: not linearizable` with the smallest part
  * that is still wrong, or `FILE: undecided`. The exit code is 1 if any history is not linearizable, 2 if a file could
- * not be read.
+ * not be read or is undecided.
  */
 
 import { readFileSync, statSync } from 'node:fs';
@@ -24,8 +24,8 @@ interface Wanted {
   readonly initial: string | undefined;
 }
 
-/** What is said of a file, and whether its history holds; throws what is wrong with the file. */
-function judge(file: string, { model, initial }: Wanted): { readonly lines: readonly string[]; readonly isWrong: boolean } {
+/** What is said of a file, and its verdict; throws what is wrong with the file. */
+function judge(file: string, { model, initial }: Wanted): { readonly lines: readonly string[]; readonly verdict: string } {
   // Said before anything is read: the size alone rules it out.
   if (statSync(file).size > FILE_BYTES_MAX) throw new Error(problemText({ type: 'too-large', max: FILE_BYTES_MAX, unpacked: false }));
   const bytes = new Uint8Array(readFileSync(file));
@@ -40,11 +40,11 @@ function judge(file: string, { model, initial }: Wanted): { readonly lines: read
   const { verdict, operations } = judged;
   switch (verdict.type) {
     case 'linearizable':
-      return { lines: [`${file}: linearizable`], isWrong: false };
+      return { lines: [`${file}: linearizable`], verdict: verdict.type };
     case 'undecided':
       return {
         lines: [`${file}: undecided`, `  as a ${judged.model}, ${operations.length} operations: given up after ${verdict.steps} steps`],
-        isWrong: false,
+        verdict: verdict.type,
       };
     case 'not linearizable': {
       const { part } = verdict;
@@ -58,7 +58,7 @@ function judge(file: string, { model, initial }: Wanted): { readonly lines: read
           ? `no order explains these ${part.length} of ${operations.length} operations, ${rest}:`
           : `no order explains this one of ${operations.length} operations${isStrange ? `: nobody wrote what it saw. What was there before can be said by --initial, or --initial '?'` : ''}:`;
       const head = `  as a ${judged.model}, ${which}`;
-      return { lines: [`${file}: not linearizable`, head, ...part.map((one) => `    ${operationText(one)}`)], isWrong: true };
+      return { lines: [`${file}: not linearizable`, head, ...part.map((one) => `    ${operationText(one)}`)], verdict: verdict.type };
     }
   }
 }
@@ -72,19 +72,20 @@ function main(args: readonly string[]): number {
   const model = MODELS.find((name) => name === values.model);
   if (values.model !== undefined && model === undefined) throw new Error(`no model ${values.model}: there are ${MODELS.join(', ')}`);
   if (files.length === 0) throw new Error('no file');
-  let [wrong, unread] = [0, 0];
+  let [wrong, unchecked] = [0, 0];
   for (const file of files) {
     try {
-      const { lines, isWrong } = judge(file, { model, initial: values.initial });
-      if (isWrong) wrong++;
+      const { lines, verdict } = judge(file, { model, initial: values.initial });
+      if (verdict === 'not linearizable') wrong++;
+      if (verdict === 'undecided') unchecked++;
       console.log(lines.join('\n'));
     } catch (error) {
-      unread++;
+      unchecked++;
       console.error(`${file}: ${error instanceof Error ? error.message : String(error)}`);
     }
   }
   console.log(`${files.length} histories, ${wrong} violations`);
-  return wrong > 0 ? 1 : unread > 0 ? 2 : 0;
+  return wrong > 0 ? 1 : unchecked > 0 ? 2 : 0;
 }
 
 try {

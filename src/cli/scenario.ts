@@ -2,12 +2,12 @@
  * `npm run scenario -- FILE [--hash] [--trace FILE] [--check] [--calm] [--break RULE]`: plays a scenario file headless,
  * as fast as possible, and prints what the terminal would. The first failed expectation ends the run with its line on
  * standard error and exit code 1. With `--check` all checks of chaos runs look on, and what they find is printed (exit
- * code 1); `--calm` says that nothing but members that come back may disturb a leader. `--break` breaks a rule on
- * purpose. With `--hash` the last line is `trace sha256 HEX`. A lesson (docs/lessons.md) is played and checked: every
- * answer, every goal.
+ * code 1); `--calm` implies `--check` and says that nothing but members that come back may disturb a leader.
+ * `--break` breaks a rule on purpose. With `--hash` the last line is `trace sha256 HEX`. A lesson (docs/lessons.md) is
+ * played and checked: every answer, every goal.
  */
 
-import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 
 import { playChecked } from '#checker/chaos/checked-scenario.ts';
 import { SeenViolations } from '#checker/live/seen-violations.ts';
@@ -61,7 +61,7 @@ export function readArguments(args: readonly string[]): Arguments | string {
     else if (file !== undefined) return `one file at a time, not ${arg} too`;
     else file = arg;
   }
-  return file === undefined ? 'a file is missing' : { file, hash, trace, check, calm, broken };
+  return file === undefined ? 'a file is missing' : { file, hash, trace, check: check || calm, calm, broken };
 }
 
 function readScenario(file: string): string | undefined {
@@ -84,9 +84,12 @@ function main(args: readonly string[]): number {
   }
   const text = readScenario(read.file);
   if (text === undefined) return 1;
-  if (isLesson(text)) return reportLesson(read.file, text, read.broken);
+  if (isLesson(text)) {
+    if (read.check || read.hash || read.trace !== undefined) console.error('Warning: --check, --hash and --trace do not apply to lessons.');
+    return reportLesson(read.file, text, read.broken);
+  }
   const descriptor = read.trace === undefined ? undefined : openSync(read.trace, 'w');
-  const sink = descriptor === undefined ? {} : { trace: { block: (bytes: Uint8Array) => void writeSync(descriptor, bytes) } };
+  const sink = descriptor === undefined ? {} : { trace: { block: (bytes: Uint8Array) => writeFileSync(descriptor, bytes) } };
   const end = play(read, text, sink);
   if (descriptor !== undefined) closeSync(descriptor);
   const { failure } = end;

@@ -29,6 +29,8 @@ async function stop(child) {
   const force = setTimeout(() => IS_WINDOWS || signalGroup(child, 'SIGKILL'), GRACE_SECONDS * 1000);
   await closed;
   clearTimeout(force);
+  // Background jobs of a shell ignore SIGINT.
+  if (!IS_WINDOWS) signalGroup(child, 'SIGKILL');
 }
 
 /** Stops all scripts and starts no more. They have their own process groups, so Ctrl-C does not reach them. */

@@ -66,6 +66,7 @@ export function readArguments(args: readonly string[]): ChaosArguments | string 
   if (typeof jobs === 'string') return jobs;
   const time = parseMicros(flags.get('for') ?? '60s');
   if (time.type === 'error') return `--for: ${time.message}`;
+  if (time.micros <= 0) return '--for: must be longer than 0s';
   const mix = flags.get('mix');
   if (mix !== undefined && FAULT_MIXES[mix] === undefined) return `--mix: one of ${Object.keys(FAULT_MIXES).join(', ')}`;
   const profile = profileOf(flags.get('profile'));

@@ -54,14 +54,17 @@ class RealEtcd extends HttpTarget {
   readonly #child: ChildProcess;
   readonly #ended: Promise<void>;
   readonly #directory: string;
-  readonly #stop = (): void => void this.#child.kill('SIGKILL');
+  readonly #cleanUp = (): void => {
+    this.#child.kill('SIGKILL');
+    rmSync(this.#directory, { recursive: true, force: true, maxRetries: 5 });
+  };
 
   constructor(port: number, child: ChildProcess, directory: string) {
     super('127.0.0.1', port);
     this.#child = child;
     this.#directory = directory;
     this.#ended = new Promise<void>((done) => child.once('exit', () => done()).once('error', () => done()));
-    process.once('exit', this.#stop);
+    process.once('exit', this.#cleanUp);
   }
 
   /** Waits until it serves and probes its health once, as the recordings do: in 3.4 that takes a Raft entry. */
@@ -92,10 +95,10 @@ class RealEtcd extends HttpTarget {
 
   override async dispose(): Promise<void> {
     await super.dispose();
-    this.#stop();
+    this.#child.kill('SIGKILL');
     await this.#ended;
-    process.off('exit', this.#stop);
-    rmSync(this.#directory, { recursive: true, force: true });
+    process.off('exit', this.#cleanUp);
+    this.#cleanUp();
   }
 }
 
