@@ -9,13 +9,15 @@ import { SeenViolations } from '#checker/live/seen-violations.ts';
 import type { RunOptionsInput, WorldCommand } from '#ctl/world-command.ts';
 import { passTo, playNext, type Steps } from '#sim/hosts/demands.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
+import { membersToTrim } from '#sim/hosts/log-limit.ts';
 import { leaderName } from '#sim/conditions/answers.ts';
 import { OutsideClients } from '#sim/outside/clients.ts';
 import { placesOf } from '#sim/outside/places.ts';
 import { simTime } from '#kernel/brand.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { possibleState } from '#sim/scenario/possible.ts';
-import { playScenario, type ScenarioFailure, type ScenarioProgress } from '#sim/scenario/scenario.ts';
+import type { ScenarioProgress } from '#sim/scenario/progress.ts';
+import { playScenario, type ScenarioFailure } from '#sim/scenario/scenario.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import type { World } from '#sim/world/world.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -30,6 +32,8 @@ export interface HeadlessSetup {
   /** What its terminal shows. */
   readonly print: (text: string) => void;
   readonly trace?: TraceSink;
+  /** Bytes of commands that are recorded for replay. By default, nothing is recorded. */
+  readonly recordedBytesMax?: number;
 }
 
 export interface HeadlessEnd {
@@ -39,6 +43,8 @@ export interface HeadlessEnd {
   /** Properties of Raft and etcd that were violated. */
   readonly violations: readonly string[];
   readonly world: World | undefined;
+  /** How many instants of that world were played. */
+  readonly instants: number;
 }
 
 /** Latencies of one machine. The page's defaults are longer, so that messages can be seen. */
@@ -70,11 +76,15 @@ export class HeadlessCluster {
   #world: World | undefined;
   #portFailure: Error | undefined;
   #hasWarnedOfLength = false;
+  #instants = 0;
+  /** Violations in clusters that `play new` has replaced. */
+  readonly #earlierViolations: string[] = [];
   readonly #commands: WorldCommand[] = [];
   readonly #events = new EventTarget();
 
   constructor(setup: HeadlessSetup) {
     this.#setup = setup;
+    const host = createEtcdHost();
     this.#ports = new MemberPorts(this.#backend(), (port, error) => {
       this.#portFailure ??= new Error(`port ${port} of 127.0.0.1 cannot be opened: ${error.message}; --client-port takes others`);
       this.stop();
@@ -88,16 +98,21 @@ export class HeadlessCluster {
         if (done.type === 'error') setup.print(`play: ${done.message}\n`);
       }
       for (const refusal of this.#clients.submit(world)) setup.print(`a client was refused: ${refusal}\n`);
-      this.#warnIfTooLong(world);
-      return world.commandCount !== before;
+      if (world.commandCount === before) return false;
+      // Only input from outside leads to trimming, so a scenario without clients always produces the same trace.
+      const nodes = membersToTrim(world, host);
+      if (nodes.length > 0) world.submit({ type: 'trim', nodes });
+      return true;
     };
-    this.#clock = new WallClock(createEtcdHost(), submitPending, {
+    this.#clock = new WallClock(host, submitPending, {
       begun: (world) => this.#begin(world),
       over: ({ work }, world) => {
         this.#seen.played(
           world,
           work.map(({ actor }) => actor),
         );
+        this.#instants++;
+        this.#warnIfTooLong(world);
         this.#ports.update(placesOf(world));
         if (leaderName(world) !== undefined) this.#events.dispatchEvent(new Event('leader'));
       },
@@ -127,9 +142,20 @@ export class HeadlessCluster {
    * @throws Error if a port cannot be opened
    */
   async play(played: () => void): Promise<HeadlessEnd> {
-    const { text, cluster, print, trace } = this.#setup;
+    let end: HeadlessEnd;
+    try {
+      end = await this.#play(played);
+    } finally {
+      await this.#ports.close();
+    }
+    if (this.#portFailure !== undefined) throw this.#portFailure;
+    return end;
+  }
+
+  async #play(played: () => void): Promise<HeadlessEnd> {
+    const { text, cluster, print, trace, recordedBytesMax = 0 } = this.#setup;
     const { call, member } = this.#seen.listener;
-    let progress: (() => ScenarioProgress) | undefined;
+    let progress: (() => ScenarioProgress | undefined) | undefined;
     const end = await this.#clock.play(
       playScenario({
         text,
@@ -137,7 +163,7 @@ export class HeadlessCluster {
         print,
         output: (_name, _stderr, data) => print(Buffer.from(data).toString()),
         options: (asked) => ({ ...LOCAL_LATENCIES, ...asked, ...cluster }),
-        endless: true,
+        endless: { recordedBytesMax },
         listener: {
           call: (client, number, event, at) => {
             call(client, number, event, at);
@@ -157,10 +183,9 @@ export class HeadlessCluster {
       played();
       await this.#clock.play(runForever(end.world));
     }
-    await this.#ports.close();
-    if (this.#portFailure !== undefined) throw this.#portFailure;
-    const unfinished = end === undefined ? progress?.() : undefined;
-    return { failure: end?.failure, unfinished, violations: [...new Set(this.#seen.names())], world: this.#world };
+    const unfinished = end?.failure === undefined ? progress?.() : undefined;
+    const violations = [...new Set([...this.#earlierViolations, ...this.#seen.names()])];
+    return { failure: end?.failure, unfinished, violations, world: this.#world, instants: this.#instants };
   }
 
   stop(): void {
@@ -175,6 +200,8 @@ export class HeadlessCluster {
 
   #begin(world: World): void {
     const isFirst = this.#world === undefined;
+    this.#earlierViolations.push(...this.#seen.names());
+    this.#instants = 0;
     this.#seen.begun(world);
     this.#world = world;
     if (isFirst) return;
@@ -184,7 +211,7 @@ export class HeadlessCluster {
   }
 
   #warnIfTooLong(world: World): void {
-    if (world.isRecorded || this.#hasWarnedOfLength) return;
+    if (this.#setup.recordedBytesMax === undefined || world.isRecorded || this.#hasWarnedOfLength) return;
     this.#hasWarnedOfLength = true;
     this.#setup.print('The run has become too long to be recorded; it goes on, and cannot be played again.\n');
   }

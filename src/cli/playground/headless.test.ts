@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
 import { runHeadless } from '#cli/playground/headless.ts';
-import { whyUnreadable } from '#cli/playground/run-report.ts';
 import { readArguments } from '#server/arguments.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
+import { whyUnreadable } from '#sim/scenario/limits.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'headless test-'));
@@ -70,6 +70,14 @@ describe('the exit code of a headless cluster', () => {
   it.each([
     [1, `play until 'key "cue" = "go"' --within 1h\nplay kill leader`, 'still waiting for its condition'],
     [1, 'until false; do\n  sleep 1\ndone\nplay kill leader', 'still waiting for its condition'],
+    [1, '@1ms until false; do sleep 1; done', 'still waiting for its condition'],
+    [1, 'while ! etcdctl get cue | grep -q go; do sleep 1; done', 'still waiting for its condition'],
+    [1, 'while true; do\n  etcdctl get cue | grep -q go && break\n  sleep 1\ndone', 'still waiting for its condition'],
+    [1, 'etcdctl watch cue | head -1\nplay kill leader', 'still waiting for its condition'],
+    [1, `&job sh -c 'sleep 3000; until false; do sleep 1; done'`, 'still waiting for its condition'],
+    [0, `&job sh -c 'sleep 3000; play kill leader'\netcdctl version\nexpect version`, 'Warning: the run ended at this line'],
+    [0, 'while true; do sleep 3000; play kill leader; play until leader; done', 'Warning: the run ended at this line'],
+    [0, '@3000s until false; do sleep 1; done', 'Warning: the run ended at this line'],
     [1, 'sleep 3000\netcdctl get a\nexpect b', 'before the expectation on line 4 was checked'],
     [0, '@3000s play kill leader\nplay until leader', 'Warning: the run ended at this line'],
     [0, 'sleep 3000\nplay kill leader', 'Warning: the run ended at this line'],
@@ -77,6 +85,15 @@ describe('the exit code of a headless cluster', () => {
     const file = script('unfinished.play', `play new\n${lines}\n`);
     expect(await run(file, '--', process.execPath, '-e', '')).toBe(code);
     expect(said).toContain(`${file}:2: ${lines.split('\n')[0]}\n`);
+    expect(said).toContain(message);
+  });
+
+  it.each([
+    [1, 'wait job', 'still waiting for its condition'],
+    [0, '', 'is done'],
+  ])('is %d if a background watch is followed by %j', async (code, line, message) => {
+    const file = script('background.play', `&job etcdctl watch cue\n${line}\n`);
+    expect(await run(file, '--', process.execPath, '-e', '')).toBe(code);
     expect(said).toContain(message);
   });
 
@@ -108,6 +125,7 @@ describe('the exit code of a headless cluster', () => {
 
 it('refuses to save a scenario that exceeds the limits of the reader', () => {
   expect(whyUnreadable('é'.repeat(32 * 1024 * 1024))).toBeUndefined();
+  expect(whyUnreadable('a'.repeat(32 * 1024 * 1024 + 1))).toBe('a line can have at most 33554432 characters');
   expect(whyUnreadable('é'.repeat(32 * 1024 * 1024 + 1))).toBe('a scenario file can have at most 64 MiB');
   expect(whyUnreadable('\n'.repeat(99_999))).toBeUndefined();
   expect(whyUnreadable('\n'.repeat(100_000))).toBe('a scenario file can have at most 100000 lines');

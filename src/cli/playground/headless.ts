@@ -1,16 +1,20 @@
 /** `etcd-playground --headless`: the cluster, what is printed of it, the command beside it, and the exit code. */
 
-import { accessSync, closeSync, constants, openSync, existsSync, readFileSync, statSync, writeSync } from 'node:fs';
+import { accessSync, closeSync, constants, openSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 
-import { runCommand, SIGNALS, type ChildCommand } from '#cli/playground/child-command.ts';
+import { runCommand, signalExitCode, type ChildCommand } from '#cli/playground/child-command.ts';
+import { onInterruption } from '#cli/playground/interruption.ts';
 import { reportRun } from '#cli/playground/run-report.ts';
+import { FILE_BYTES_MAX } from '#files/problem.ts';
 import { readScript } from '#files/script.ts';
 import type { HeadlessArguments } from '#server/arguments.ts';
 import { freeClientPort } from '#server/ports/free-ports.ts';
 import { HeadlessCluster } from '#server/headless.ts';
 
 const PORTS_NEEDED = 9;
+const CTRL_C_MILLIS = 2000;
 
 function readFile(file: string): string | undefined {
   try {
@@ -49,39 +53,48 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
     text,
     cluster: { ...given.cluster, ...(clientPort === undefined ? {} : { clientPort }) },
     print,
-    ...(descriptor === undefined ? {} : { trace: { block: (bytes: Uint8Array) => void writeSync(descriptor, bytes) } }),
+    // `play script` prints the recording.
+    ...(given.save !== undefined || /\bplay\s+script\b/.test(text) ? { recordedBytesMax: FILE_BYTES_MAX } : {}),
+    ...(descriptor === undefined ? {} : { trace: { block: (bytes: Uint8Array) => writeFileSync(descriptor, bytes) } }),
   });
-  const stop = (): void => cluster.stop();
-  for (const signal of Object.keys(SIGNALS)) process.on(signal, stop);
+  const interruption = onInterruption(() => cluster.stop());
   let code: number | undefined;
   let isOver = false;
   let beside: ChildCommand | undefined;
-  const ready = cluster.ready().then(async (isOpen) => {
-    if (!isOpen || isOver) return;
+  const start = async (): Promise<void> => {
+    if (!(await cluster.ready()) || isOver) return;
     const endpoints = cluster.endpoints;
     print(`A cluster of ${endpoints.length} serves clients:\n  etcdctl --endpoints=${endpoints.join(',')} put hello world\n`);
     if (given.command.length === 0) return;
     beside = runCommand(given.command, endpoints);
     code = await beside.done;
     cluster.stop();
-  });
+  };
+  void start();
   try {
     const end = await cluster.play(() => {
       if (given.file !== undefined)
         print(`${given.file} is done; the cluster goes on${given.command.length > 0 ? '' : ' until Ctrl-C'}.\n`);
     });
     isOver = true;
-    const wasEnded = beside !== undefined && code === undefined && end.failure !== undefined;
-    beside?.end();
-    if (beside !== undefined) await ready;
-    const isFine = reportRun(given, text, end, print);
+    const wasEnded = code === undefined && end.failure !== undefined;
+    const signal = interruption.signal();
+    // The terminal sent Ctrl-C to the command too. Let it react before it gets SIGTERM.
+    if (signal === 'SIGINT' && beside !== undefined) await Promise.race([beside.done, sleep(CTRL_C_MILLIS, undefined, { ref: false })]);
+    await beside?.end();
+    beside = undefined;
     // The exit code of a command that was killed here does not count.
-    return isFine ? (code ?? 0) : wasEnded ? 1 : code || 1;
+    if (!reportRun(given, text, end, print)) return wasEnded ? 1 : code || 1;
+    // A signal is the normal way to stop a cluster, but a command that was cut short has not passed.
+    const isCutShort = signal !== undefined && (given.command.length > 0 || signal === 'SIGPIPE');
+    return code || (isCutShort ? signalExitCode(signal) : 0);
   } catch (error) {
     console.error(`etcd-playground: ${error instanceof Error ? error.message : String(error)}`);
     return 1;
   } finally {
-    for (const signal of Object.keys(SIGNALS)) process.off(signal, stop);
+    isOver = true;
+    await beside?.end();
+    await interruption.dispose();
     if (descriptor !== undefined) closeSync(descriptor);
   }
 }

@@ -32,7 +32,7 @@ export type VariableLookup = (name: string) => string | undefined;
 
 const OPERATORS = ['||', '&&', '>>', '<>', '|', '&', ';', '<', '>'] as const;
 /** A recorded command may carry a file of some MiB. */
-const LINE_LENGTH_MAX = 1 << 25;
+export const LINE_LENGTH_MAX = 1 << 25;
 
 /** Cuts a line into words and operators. @param lookup variables, when `$NAME` and `${NAME}` are to be expanded */
 export function lex(line: string, lookup?: VariableLookup): LexResult {

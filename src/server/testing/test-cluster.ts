@@ -18,6 +18,7 @@ export async function testCluster(text = '', cluster: RunOptionsInput = {}): Pro
   let printed = '';
   const headless = new HeadlessCluster({
     text,
+    recordedBytesMax: Infinity,
     cluster: { seed: 7, ...cluster, nodes, clientPort: await freeClientPort(nodes) },
     print: (said) => {
       printed += said;

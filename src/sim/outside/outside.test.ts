@@ -100,7 +100,7 @@ describe('labels', () => {
 const begin = (clients: OutsideClients): { readonly world: World; readonly host: ReturnType<typeof createEtcdHost> } => {
   const host = createEtcdHost();
   const spec = newRunSpec(1, { ...defaultRunOptions(), nodes: 1 });
-  const world = World.begin({ spec, programs: PROGRAMS, listener: clients.listener, endless: true });
+  const world = World.begin({ spec, programs: PROGRAMS, listener: clients.listener, endless: { recordedBytesMax: Infinity } });
   playUntil(world, host, simTime(2_000_000));
   return { world, host };
 };
@@ -178,6 +178,6 @@ describe('clients outside', () => {
     expect(world.submit(heal).type).toBe('ok');
     expect([world.isRecorded, world.commandCount]).toEqual([false, 1]);
     playInstant(world, host);
-    expect(world.spec().commands).toHaveLength(1);
+    expect(world.spec().commands).toHaveLength(0);
   });
 });

@@ -18,7 +18,7 @@ export type LoadedScenario =
   | { readonly type: 'error'; readonly message: string };
 
 /** Instants that a file may take: nobody else has the thread meanwhile. */
-const INSTANTS_MAX = 100_000;
+export const INSTANTS_MAX = 100_000;
 /** Bytes of output that are kept. */
 const PRINTED_MAX = 256 * 1024;
 

@@ -13,6 +13,8 @@ import type { PossibleState } from '#possible/answer-text.ts';
 import { driveSession, type NewRun } from '#sim/shell/drive.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
+import { LINES_MAX } from '#sim/scenario/limits.ts';
+import { isWaitingForCondition, type ScenarioProgress } from '#sim/scenario/progress.ts';
 import { ShellSession, type Run } from '#sim/shell/session.ts';
 import { playBefore, playNext, type Steps, type Supply } from '#sim/hosts/demands.ts';
 import { parsePlay } from '#ctl/play/play-command.ts';
@@ -20,7 +22,7 @@ import { parseShell } from '#ctl/shell/parse.ts';
 import { playWords } from '#ctl/shell/play-words.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import type { WorldListener } from '#sim/state/world-core.ts';
-import { World } from '#sim/world/world.ts';
+import { World, type Endless } from '#sim/world/world.ts';
 
 /** Where and why a scenario failed. `line` counts from 1. */
 export interface ScenarioFailure {
@@ -32,12 +34,6 @@ export interface ScenarioFailure {
 export interface ScenarioEnd {
   readonly world: World;
   readonly failure: ScenarioFailure | undefined;
-}
-
-/** How far a scenario has come. `line` counts from 1. */
-export interface ScenarioProgress {
-  readonly line: number;
-  readonly isWaitingForCondition: boolean;
 }
 
 /** Hears what commands say; `name` is that of `&NAME`, else the client's. */
@@ -54,8 +50,7 @@ export interface ScenarioSetup {
   readonly defaults?: RunOptionsInput;
   /** Has the last word about a cluster that the file begins. */
   readonly options?: (asked: RunOptionsInput) => RunOptionsInput;
-  /** See `WorldSetup` in `src/sim/world/world.ts`. */
-  readonly endless?: true;
+  readonly endless?: Endless;
   /** Rules that every cluster of the file breaks on purpose. */
   readonly broken?: readonly BrokenRule[];
   /** Plays another file for `play load`, or says why it cannot be. */
@@ -72,12 +67,11 @@ export interface ScenarioSetup {
   /** The client that runs its programs; `client` if it is not said. */
   readonly client?: string;
   /** Receives a function that reports the progress, for callers that may stop the scenario early. */
-  readonly onStart?: (progress: () => ScenarioProgress) => void;
+  readonly onStart?: (progress: () => ScenarioProgress | undefined) => void;
 }
 
 /** The shell's exit code for a command that there is not. */
 const NOT_FOUND = 127;
-export const LINES_MAX = 100_000;
 const COLUMNS = 0;
 
 /** Plays the whole file. */
@@ -114,6 +108,8 @@ class Said {
 interface Background {
   readonly run: Run;
   readonly said: Said;
+  readonly text: string;
+  readonly line: number;
 }
 
 /** Whether a line makes a world and does nothing else. */
@@ -132,6 +128,8 @@ class Scenario {
   #at = 0;
   /** The first line of the current command, which may span several. */
   #start = 0;
+  /** The command that the current line is waiting for. */
+  #awaited = '';
   #nextProcess = 1;
   #last: Finished | undefined;
   /** A line was a command: the file is meant to be played. */
@@ -157,8 +155,16 @@ class Scenario {
     });
   }
 
-  progress(): ScenarioProgress {
-    return { line: this.#start + 1, isWaitingForCondition: this.#session.waits().some(({ wait }) => wait.type === 'condition') };
+  /** Returns undefined if the scenario has finished. */
+  progress(): ScenarioProgress | undefined {
+    const waits = this.#session.waits().map(({ wait }) => wait);
+    if (this.#at < this.#lines.length) {
+      const line = this.#start + 1;
+      return { line, nextLine: line, isWaitingForCondition: isWaitingForCondition(this.#awaited, waits) };
+    }
+    // Programs run on after the last line, but nothing resumes a background script.
+    const stalled = [...this.#background.values()].find(({ run }) => !run.task.done && run.group.processes.size === 0);
+    return stalled && { line: stalled.line, nextLine: this.#at + 1, isWaitingForCondition: isWaitingForCondition(stalled.text, waits) };
   }
 
   /** The world, begun with the defaults if no line did. */
@@ -222,6 +228,7 @@ class Scenario {
       }
       const number = this.#at;
       this.#start = number;
+      this.#awaited = '';
       const text = this.#lines[number] ?? '';
       const parsed = parseScenarioLine(text);
       const message =
@@ -311,6 +318,7 @@ class Scenario {
     };
     if (body.name !== undefined) return yield* this.#startInBackground(body.name, line, input, said, say);
     const run = this.#session.run({ text: line, stdin: input ?? '', say });
+    this.#awaited = line;
     const message = yield* this.#finish(run);
     if (message !== undefined) return message;
     this.#last = { output: said.text, code: run.task.code };
@@ -368,7 +376,7 @@ class Scenario {
     say: (stderr: boolean, data: Bytes) => void,
   ): Steps<string | undefined> {
     const run = this.#session.run({ text, stdin: undefined, say, beside: name });
-    this.#background.set(name, { run, said });
+    this.#background.set(name, { run, said, text, line: this.#start + 1 });
     if (!run.task.done) yield* this.#applied();
     if (input === undefined) return undefined;
     this.#session.input(run, input, false);
@@ -406,6 +414,7 @@ class Scenario {
     const known = this.#background.get(name);
     if (known === undefined) return `no background command ${name}`;
     if (!known.run.task.done) this.#session.input(known.run, '', true);
+    this.#awaited = known.text;
     const message = yield* this.#finish(known.run);
     if (message !== undefined) return message;
     this.#last = { output: known.said.text, code: known.run.task.code };

@@ -13,6 +13,7 @@ import type { PossibleState } from '#possible/answer-text.ts';
 import { readScript } from '#files/script.ts';
 import type { FileAnswer, PlainFileRequest } from '#ctl/file-request.ts';
 import { makeCerts } from '#sim/shell/certs-line.ts';
+import { whyUnreadable } from '#sim/scenario/limits.ts';
 import { runScript } from '#sim/world/script.ts';
 import { Condition } from '#sim/conditions/condition.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
@@ -106,8 +107,11 @@ function* script(place: PlayPlace): Task<number, JobWait> {
     yield* place.say(true, 'play: this run began from the disks of an earlier one, and its commands alone do not lead to it\n');
     return FAILED;
   }
-  yield* place.say(false, runScript(place.world()));
-  return 0;
+  const world = place.world();
+  const text = runScript(world);
+  const problem = world.isRecorded ? whyUnreadable(text) : 'it was not recorded in full';
+  yield* place.say(problem !== undefined, problem === undefined ? text : `play: this run cannot be written as a scenario: ${problem}\n`);
+  return problem === undefined ? 0 : FAILED;
 }
 
 function* load(path: string, place: PlayPlace): Task<number, JobWait> {

@@ -26,7 +26,8 @@ export function loadCommands(world: World, load: LoadSettings | undefined): read
     const url = slot.config.clientUrls[0];
     return url === undefined || (load.through !== undefined && slot.name !== load.through) ? [] : [endpointOf(url)];
   });
-  const round = 1 + world.spec().commands.filter(({ command }) => command.type === 'start' && command.client === LOAD_CLIENT).length;
+  const starts = world.spec().commands.filter(({ command }) => command.type === 'start' && command.client === LOAD_CLIENT);
+  const round = 1 + world.discardedStarts(LOAD_PROGRAM) + starts.length;
   return [
     ...running.map(({ name }): WorldCommand => ({ type: 'signal', process: name, signal: 'KILL' })),
     ...Array.from({ length: load.clients }, (_, i): WorldCommand => {

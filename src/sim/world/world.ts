@@ -48,11 +48,15 @@ export interface WorldSetup {
   readonly programs: ProgramRegistry;
   readonly sink?: TraceSink;
   readonly listener?: WorldListener;
-  /**
-   * A run may be longer than {@link COMMANDS_MAX} commands: its record then begins anew, and cannot be played again
-   * ({@link World.isRecorded}).
-   */
-  readonly endless?: true;
+  readonly endless?: Endless;
+}
+
+/**
+ * Lets a run outgrow its recording. Beyond {@link COMMANDS_MAX} commands or `recordedBytesMax` bytes of them, applied
+ * commands are discarded and the run cannot be replayed ({@link World.isRecorded}).
+ */
+export interface Endless {
+  readonly recordedBytesMax: number;
 }
 
 function canonicalTimed({ at, command }: TimedCommand): TimedCommand {
@@ -84,12 +88,15 @@ export class World {
   /** The last instant that was played, -1 before the first. */
   #playedAt = -1;
   #awaiting: readonly MemberWork[] | undefined;
-  readonly #endless: boolean;
+  readonly #endless: Endless | undefined;
+  #appliedBytes = 0;
+  /** The number of discarded `start` commands, by program. */
+  readonly #discardedStarts = new Map<string, number>();
   #recorded = true;
 
   private constructor(setup: WorldSetup, core: WorldCore) {
     this.#spec = setup.spec;
-    this.#endless = setup.endless === true;
+    this.#endless = setup.endless;
     this.#core = core;
     this.#commands = [...setup.spec.commands];
     core.trace.sink = setup.sink;
@@ -178,6 +185,11 @@ export class World {
     return this.#commands.length;
   }
 
+  /** Returns how many starts of a program are missing from {@link World.spec}. */
+  discardedStarts(program: string): number {
+    return this.#discardedStarts.get(program) ?? 0;
+  }
+
   /** Hex SHA-256 of the trace so far, and its length in bytes. */
   traceHash(): { readonly hash: string; readonly bytes: number } {
     return { hash: this.#core.trace.digest(), bytes: this.#core.trace.bytes };
@@ -210,11 +222,9 @@ export class World {
     const time = this.#commandTime();
     let kept = this.#applied;
     while ((this.#commands[kept]?.at ?? Infinity) <= time) kept++;
-    if (kept >= COMMANDS_MAX && this.#endless) {
-      this.#commands.splice(0, this.#applied);
+    if (kept >= COMMANDS_MAX && this.#endless !== undefined) {
       kept -= this.#applied;
-      this.#applied = 0;
-      this.#recorded = false;
+      this.#discardApplied();
     }
     if (kept >= COMMANDS_MAX) return { type: 'error', message: `a run has at most ${COMMANDS_MAX} commands` };
     if (this.#applied === kept) {
@@ -313,11 +323,24 @@ export class World {
     for (let next = this.#commands[this.#applied]; next !== undefined && next.at <= core.now; next = this.#commands[this.#applied]) {
       this.#applied++;
       const { command } = next;
-      const event = core.events.emit('command', nowOf(core), NO_EVENT, { command: encodePlain(command as unknown as Plain) }); // WorldCommand is plain data without an index signature
+      const bytes = encodePlain(command as unknown as Plain); // WorldCommand is plain data without an index signature
+      this.#appliedBytes += bytes.length;
+      const event = core.events.emit('command', nowOf(core), NO_EVENT, { command: bytes });
       const refusal = checkCommand(core, command);
       if (refusal === undefined) applyCommand(core, command, event);
       else core.listener.refused?.(nowOf(core), refusal);
     }
+    if (this.#applied > 0 && (!this.#recorded || this.#appliedBytes > (this.#endless?.recordedBytesMax ?? Infinity)))
+      this.#discardApplied();
+  }
+
+  #discardApplied(): void {
+    for (const { command } of this.#commands.splice(0, this.#applied)) {
+      const program = command.type === 'start' ? command.argv[0] : undefined;
+      if (program !== undefined) this.#discardedStarts.set(program, this.discardedStarts(program) + 1);
+    }
+    this.#applied = 0;
+    this.#recorded = false;
   }
 
   #workOf(slot: Slot): MemberWork['ops'] | undefined {
