@@ -8,8 +8,10 @@
 import type { CallEvent } from '#ctl/program.ts';
 import type { WorldCommand } from '#ctl/world-command.ts';
 import { outsideLine, type OutsideInput } from '#sim/outside/input.ts';
+import { ClientNames } from '#sim/outside/names.ts';
 import { OUTSIDE_PROGRAM } from '#sim/outside/program.ts';
-import { CLIENTS_MAX, findClient, routeTo, type WorldCore, type WorldListener } from '#sim/state/world-core.ts';
+import type { ClientActor } from '#sim/state/client.ts';
+import { findClient, routeTo, type WorldCore, type WorldListener } from '#sim/state/world-core.ts';
 import type { World } from '#sim/world/world.ts';
 
 /** What is known of a connection when it says something for the first time. */
@@ -34,6 +36,8 @@ interface Connection extends OutsideConnection {
   /** Empty until the world has a process for it. */
   process: string;
   client: string;
+  /** Caches the client of that name. */
+  actor?: ClientActor | undefined;
   /** Lines that the world has not been given. */
   lines: string[];
   /** Their total length. */
@@ -46,18 +50,10 @@ interface OpenCall {
   readonly call: number;
 }
 
-const NAME_MAX = 40;
 /** Input of one connection that may wait while time stands or its client is frozen. */
 const PENDING_MIB_MAX = 128;
 /** What one command says; a longer message comes in several. */
 const DATA_MAX = 1024 * 1024;
-
-/** A client's name out of a user agent: `grpc-go/1.26.0` is `grpc-go`. */
-export function agentName(agent: string): string {
-  const [product = ''] = agent.trim().split(/[/\s(]/, 1);
-  const name = product.replaceAll(/[^A-Za-z0-9._-]/g, '-').replace(/^[^A-Za-z0-9]+/, '');
-  return name === '' ? 'program' : name.slice(0, NAME_MAX);
-}
 
 /** What is said, in the pieces that a command takes. */
 function piecesOf(lines: readonly string[]): readonly string[] {
@@ -69,6 +65,9 @@ function piecesOf(lines: readonly string[]): readonly string[] {
 /** Mutable; one for a world. */
 export class OutsideClients {
   readonly #connections = new Set<Connection>();
+  /** Connections with input to submit, or that have closed. Idle connections cost nothing. */
+  readonly #waiting = new Set<Connection>();
+  readonly #names = new ClientNames();
   /** By the processes that stand for them. */
   readonly #byProcess = new Map<string, Connection>();
   /** By client and call of the world. */
@@ -96,7 +95,7 @@ export class OutsideClients {
     exited: (process) => {
       const connection = this.#byProcess.get(process);
       this.#byProcess.delete(process);
-      if (connection === undefined || !this.#connections.delete(connection)) return;
+      if (connection === undefined || !this.#forget(connection)) return;
       if (!connection.isClosed) connection.listener.ended();
     },
   };
@@ -108,14 +107,12 @@ export class OutsideClients {
 
   /** Whether the world is to be given something. */
   get isWaiting(): boolean {
-    if (this.#abandoned.length > 0) return true;
-    for (const { lines, isClosed } of this.#connections) if (lines.length > 0 || isClosed) return true;
-    return false;
+    return this.#abandoned.length > 0 || this.#waiting.size > 0;
   }
 
   /** Whether somebody has said something that the world has not been given. */
   get hasAsked(): boolean {
-    for (const { lines, isClosed } of this.#connections) if (lines.length > 0 && !isClosed) return true;
+    for (const { lines, isClosed } of this.#waiting) if (lines.length > 0 && !isClosed) return true;
     return false;
   }
 
@@ -125,7 +122,8 @@ export class OutsideClients {
     this.#connections.add(connection);
     return {
       say: (input) => {
-        if (connection.isClosed) return;
+        if (connection.isClosed || !this.#connections.has(connection)) return;
+        this.#waiting.add(connection);
         if (connection.pendingBytes > PENDING_MIB_MAX * 1024 * 1024) {
           connection.lines = [];
           connection.isClosed = true;
@@ -138,8 +136,9 @@ export class OutsideClients {
       },
       close: () => {
         connection.isClosed = true;
+        if (this.#connections.has(connection)) this.#waiting.add(connection);
       },
-      isSilent: (world) => connection.client !== '' && isCut(world.core, connection),
+      isSilent: (world) => isCut(world.core, connection),
     };
   }
 
@@ -151,11 +150,11 @@ export class OutsideClients {
     const refusals: string[] = [];
     for (const process of this.#abandoned) world.submit({ type: 'signal', process, signal: 'KILL' });
     this.#abandoned = [];
-    for (const connection of this.#connections) {
+    for (const connection of this.#waiting) {
       const refusal = this.#submitOne(world, connection);
       if (refusal === undefined) continue;
       refusals.push(refusal);
-      this.#connections.delete(connection);
+      this.#forget(connection);
       this.#byProcess.delete(connection.process);
       connection.listener.ended(refusal);
     }
@@ -168,11 +167,9 @@ export class OutsideClients {
       return result.type === 'error' ? result.message : undefined;
     };
     if (connection.process === '') {
-      if (connection.isClosed) return void this.#connections.delete(connection);
-      if (connection.lines.length === 0) return undefined;
+      if (connection.isClosed) return void this.#forget(connection);
       const { endpoint, agent, address } = connection;
-      connection.client = this.#freeName(world, agentName(agent));
-      if (!this.#hasRoomForClients(world)) return `a run has at most ${CLIENTS_MAX} clients`;
+      connection.client = this.#names.take(world.core, agent);
       // Also of a world that had such clients before.
       this.#begun = Math.max(this.#begun + 1, world.commandCount);
       connection.process = `${connection.client}#${this.#begun}`;
@@ -190,10 +187,10 @@ export class OutsideClients {
       if (refusal !== undefined) return refusal;
     }
     const { process, lines, isClosed } = connection;
-    const isFrozen = findClient(world.core, connection.client)?.frozen === true;
-    if (isClosed) this.#connections.delete(connection);
+    const isFrozen = clientOf(world.core, connection)?.frozen === true;
+    if (isClosed) this.#forget(connection);
     if (isFrozen) return isClosed ? give({ type: 'signal', process, signal: 'KILL' }) : undefined;
-    if (lines.length === 0 && !isClosed) return undefined;
+    this.#waiting.delete(connection);
     connection.lines = [];
     connection.pendingBytes = 0;
     const pieces = piecesOf(lines);
@@ -204,24 +201,12 @@ export class OutsideClients {
     return undefined;
   }
 
-  /** Counts clients whose start is submitted but not applied: the world would drop one too many without an error. */
-  #hasRoomForClients({ core }: World): boolean {
-    if (core.clients.size + this.#connections.size <= CLIENTS_MAX) return true;
-    const names = new Set(Array.from(core.clients.values(), ({ name }) => name));
-    for (const { client } of this.#connections) if (client !== '') names.add(client);
-    return names.size <= CLIENTS_MAX;
-  }
-
-  #freeName(world: World, kind: string): string {
-    const taken = new Set(Array.from(this.#connections, ({ client }) => client));
-    const isOther = (name: string): boolean => {
-      const known = findClient(world.core, name);
-      return known !== undefined && Array.from(known.processes.values()).some(({ argv }) => argv[0] !== OUTSIDE_PROGRAM);
-    };
-    for (let number = 1; ; number++) {
-      const name = `${kind}-${number}`;
-      if (!taken.has(name) && !isOther(name) && !world.core.slots.some((slot) => slot.name === name)) return name;
-    }
+  /** Releases a connection and its name. @returns false if that was done before */
+  #forget(connection: Connection): boolean {
+    if (!this.#connections.delete(connection)) return false;
+    this.#waiting.delete(connection);
+    this.#names.release(connection.client);
+    return true;
   }
 }
 
@@ -233,10 +218,16 @@ export interface OutsideLine {
   isSilent(world: World): boolean;
 }
 
-function isCut(core: WorldCore, { client: name, endpoint }: Connection): boolean {
-  const client = findClient(core, name);
+/** Returns undefined until the world has created the connection's client. */
+function clientOf(core: WorldCore, connection: Connection): ClientActor | undefined {
+  if (connection.client !== '') connection.actor ??= findClient(core, connection.client);
+  return connection.actor;
+}
+
+function isCut(core: WorldCore, connection: Connection): boolean {
+  const client = clientOf(core, connection);
   if (client === undefined) return false;
-  const member = routeTo(core, endpoint);
+  const member = routeTo(core, connection.endpoint);
   const { links } = core;
   return client.frozen || (member !== 0 && (links.isCut(member, client.actor) || links.isCut(client.actor, member)));
 }

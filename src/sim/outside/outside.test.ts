@@ -4,9 +4,10 @@ import { simTime } from '#kernel/brand.ts';
 import { utf8 } from '#kernel/bytes.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playInstant, playUntil } from '#sim/hosts/player.ts';
-import { agentName, OutsideClients } from '#sim/outside/clients.ts';
+import { OutsideClients } from '#sim/outside/clients.ts';
 import { outsideLine, readOutsideInput, type OutsideInput } from '#sim/outside/input.ts';
 import { outsideActivity, outsideRequestLabel } from '#sim/outside/labels.ts';
+import { agentName, SHARED_CLIENT } from '#sim/outside/names.ts';
 import { outsideProgram } from '#sim/outside/program.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { COMMANDS_MAX, newRunSpec } from '#sim/run/spec.ts';
@@ -147,14 +148,38 @@ describe('clients outside', () => {
     expect(heard.slice(6)).toEqual(['other ended']);
   });
 
-  it('are refused with the reason beyond the limit of clients, also when all come at once', () => {
+  it.each([
+    ['one user agent', () => 'tool', 'late-1'],
+    ['different user agents', (i: number) => `tool${i}`, SHARED_CLIENT],
+  ])('are all served, and released when they close: 1,500 connections with %s', (_name, agentOf, lateName) => {
     const clients = new OutsideClients();
-    const { world } = begin(clients);
-    const refusals: unknown[] = [];
-    const listener = { call: () => undefined, ended: (refusal?: string) => void refusals.push(refusal) };
-    for (let i = 0; i <= 1000; i++) clients.connect({ ...about, agent: `tool${i}` }, listener).say(health);
-    clients.submit(world);
-    expect(refusals).toEqual(['a run has at most 1000 clients']);
+    const { world, host } = begin(clients);
+    let answers = 0;
+    const open = (agent: string) => {
+      const line = clients.connect(
+        { ...about, agent },
+        { call: (_call, event) => void (answers += Number(event.type === 'http-body')), ended: () => undefined },
+      );
+      line.say(health);
+      return line;
+    };
+    const play = (): void => {
+      expect(clients.submit(world)).toEqual([]);
+      playUntil(world, host, simTime(world.now + 500_000));
+    };
+    const running = () => Array.from(world.core.clients.values()).filter(({ processes }) => processes.size > 0);
+
+    const lines = Array.from({ length: 1500 }, (_, i) => open(agentOf(i)));
+    play();
+    expect(answers).toBe(1500);
+    for (const line of lines) line.close();
+    play();
+    expect([running(), clients.isWaiting]).toEqual([[], false]);
+
+    open('late');
+    play();
+    expect([answers, ...running().map(({ name }) => name)]).toEqual([1501, lateName]);
+    expect(world.submit({ type: 'client', client: 'terminal', retry: 'none' }).type).toBe('ok');
   });
 
   it('are refused with the reason when too much of their input waits', () => {
