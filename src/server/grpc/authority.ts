@@ -7,9 +7,8 @@
  * headers go on alike: an entry that is shorter here only stays longer.
  */
 
-const PREFACE_BYTES = 24;
-const FRAME_HEAD_BYTES = 9;
-const HEADERS = 1;
+import { FRAME_HEAD_BYTES } from '#server/grpc/frame-filter.ts';
+
 const PADDED = 0x08;
 const PRIORITY = 0x20;
 const PRIORITY_BYTES = 5;
@@ -60,43 +59,8 @@ export function withShortAuthority(block: Buffer): Buffer {
   return block;
 }
 
-/** Rewrites the incoming bytes of one connection. Mutable. */
-export class AuthorityFilter {
-  /** An incomplete frame header or HEADERS frame. */
-  #partial: Buffer = Buffer.alloc(0);
-  /** Bytes that pass as they are. */
-  #passing = PREFACE_BYTES;
-
-  pass(data: Buffer): Buffer {
-    const out: Buffer[] = [];
-    let rest = this.#partial.length === 0 ? data : Buffer.concat([this.#partial, data]);
-    this.#partial = Buffer.alloc(0);
-    while (rest.length > 0) {
-      if (this.#passing > 0) {
-        const passed = rest.subarray(0, this.#passing);
-        this.#passing -= passed.length;
-        out.push(passed);
-        rest = rest.subarray(passed.length);
-        continue;
-      }
-      const length = rest.length < FRAME_HEAD_BYTES ? Infinity : rest.readUIntBE(0, 3);
-      if (length !== Infinity && rest[3] !== HEADERS) {
-        this.#passing = FRAME_HEAD_BYTES + length;
-        continue;
-      }
-      if (rest.length < FRAME_HEAD_BYTES + length) {
-        this.#partial = rest;
-        break;
-      }
-      out.push(changed(rest.subarray(0, FRAME_HEAD_BYTES + length)));
-      rest = rest.subarray(FRAME_HEAD_BYTES + length);
-    }
-    return out.length === 1 ? (out[0] ?? data) : Buffer.concat(out);
-  }
-}
-
-/** A frame of headers with another authority. */
-function changed(frame: Buffer): Buffer {
+/** Returns a HEADERS frame with its authority replaced. */
+export function rewriteAuthority(frame: Buffer): Buffer {
   const flags = frame[4] ?? 0;
   const isPadded = (flags & PADDED) !== 0;
   const begin = FRAME_HEAD_BYTES + (isPadded ? 1 : 0) + ((flags & PRIORITY) === 0 ? 0 : PRIORITY_BYTES);

@@ -1,7 +1,7 @@
-/** gRPC over HTTP/2: streams of a session as calls, with gRPC's statuses and the texts of its Go server. */
+/** gRPC over HTTP/2: one stream as a call, with gRPC's statuses and the texts of its Go server. */
 
 import { goQuote } from '#kernel/text/go-quote.ts';
-import type { IncomingHttpHeaders, OutgoingHttpHeaders, ServerHttp2Session, ServerHttp2Stream } from 'node:http2';
+import type { IncomingHttpHeaders, OutgoingHttpHeaders, ServerHttp2Stream } from 'node:http2';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
 import { Code } from '#api/errors.ts';
@@ -11,7 +11,6 @@ import { EMPTY_BYTES } from '#kernel/bytes.ts';
 import type { Call, Connection } from '#server/connection.ts';
 import { FrameReader, frameMessage } from '#server/grpc/frames.ts';
 import { contentTypeOf, headerText, refuseHeaders, timeoutMillis } from '#server/grpc/headers.ts';
-import { PingLimit, closeForTooManyPings } from '#server/grpc/pings.ts';
 
 /** By how much etcd lets a gRPC message exceed `--max-request-bytes`. */
 const OVERHEAD_BYTES = 512 * 1024;
@@ -25,30 +24,11 @@ export const statusText = (message: string): string =>
     byte >= 0x20 && byte < 0x7f && byte !== 0x25 ? String.fromCharCode(byte) : `%${byte.toString(16).toUpperCase().padStart(2, '0')}`,
   ).join('');
 
-/** Serves a session until it ends. */
-export function serveGrpc(session: ServerHttp2Session, connection: Connection): void {
-  session.on('error', () => session.destroy()); // a client that breaks the protocol, or has gone
-  const pings = new PingLimit();
-  const open = new Set<ServerHttp2Stream>();
-  session.on('ping', () => {
-    // grpc-go pings throughout a large response to size its flow-control window. Go's server forgives a ping after
-    // every DATA frame, but Node reports only the end of a whole write.
-    if ([...open].some((stream) => stream.writableLength > 0)) pings.reset();
-    if (pings.record(performance.now(), open.size)) closeForTooManyPings(session);
-  });
-  session.on('stream', (stream, headers) => {
-    open.add(stream);
-    stream.on('close', () => open.delete(stream));
-    new GrpcCall(stream, headers, connection, () => pings.reset());
-  });
-}
-
 /** Mutable; lives as long as its stream. */
-class GrpcCall {
+export class GrpcCall {
   readonly #stream: ServerHttp2Stream;
   readonly #headers: IncomingHttpHeaders;
   readonly #connection: Connection;
-  readonly #answered: () => void;
   readonly #method: string;
   readonly #isUnary: boolean;
   #call: Call | undefined;
@@ -59,15 +39,12 @@ class GrpcCall {
   #isRequestComplete = false;
   #isOver = false;
 
-  /** @param answered called whenever a message or status is sent */
-  constructor(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, connection: Connection, answered: () => void) {
-    this.#answered = answered;
+  constructor(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, connection: Connection) {
     this.#stream = stream;
     this.#headers = headers;
     this.#connection = connection;
     this.#method = headerText(headers, ':path');
     this.#isUnary = (methodByPath(this.#method)?.kind ?? 'unary') !== 'bidi';
-    stream.on('error', () => undefined); // a reset is told by `close`
     stream.on('close', () => this.#close());
     this.#begin();
   }
@@ -159,18 +136,14 @@ class GrpcCall {
       this.#end(event.code, event.message);
       return;
     }
-    if (event.type !== 'message' || this.#isOver) return;
-    this.#answered();
+    if (event.type !== 'message' || this.#isOver || this.#stream.destroyed) return;
     if (!this.#stream.headersSent) {
       const encoding = this.#isGzip ? { 'grpc-encoding': GZIP } : {};
       this.#stream.respond({ ...this.#head(200), ...encoding }, { waitForTrailers: true });
     }
     const { length } = event.body;
     const frame = this.#isGzip ? frameMessage(gzipSync(event.body), true) : frameMessage(event.body);
-    this.#stream.write(frame, () => {
-      this.#answered();
-      this.#call?.take(length);
-    });
+    this.#stream.write(frame, () => this.#call?.take(length));
   }
 
   #head(status: number): OutgoingHttpHeaders {
@@ -185,7 +158,6 @@ class GrpcCall {
     this.#call?.cancel();
     this.#call = undefined;
     if (this.#stream.destroyed) return;
-    this.#answered();
     const status = { 'grpc-status': code, 'grpc-message': statusText(message) };
     // Resets the stream if the client has not ended its side.
     const closeStream = (): void =>

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
-import { AuthorityFilter, withShortAuthority } from '#server/grpc/authority.ts';
+import { rewriteAuthority, withShortAuthority } from '#server/grpc/authority.ts';
 import { statusText } from '#server/grpc/calls.ts';
+import { FrameFilter, FrameType } from '#server/grpc/frame-filter.ts';
 import { FrameReader, frameMessage } from '#server/grpc/frames.ts';
 import { timeoutMillis } from '#server/grpc/headers.ts';
 
@@ -29,10 +30,17 @@ describe('the authority of a request', () => {
         frame(1, 4, literal(authority)),
         frame(1, 0x2c, Buffer.concat([Buffer.from([2, 0, 0, 0, 0, 9]), literal(authority), Buffer.alloc(2)])),
       ]);
-    const given = Buffer.concat([preface, frame(4, 0, Buffer.alloc(0)), headers('http://a'), data, headers('b:1')]);
+    const given = Buffer.concat([
+      preface,
+      frame(4, 0, Buffer.alloc(0)),
+      headers('http://a'),
+      data,
+      frame(3, 0, Buffer.alloc(4)),
+      headers('b:1'),
+    ]);
     const wanted = Buffer.concat([preface, frame(4, 0, Buffer.alloc(0)), headers('x'), data, headers('x')]);
     for (let size = 1; size <= given.length; size++) {
-      const filter = new AuthorityFilter();
+      const filter = new FrameFilter({ [FrameType.Headers]: rewriteAuthority, [FrameType.Reset]: () => undefined }, preface.length);
       const passed: Buffer[] = [];
       for (let at = 0; at < given.length; at += size) passed.push(filter.pass(given.subarray(at, at + size)));
       expect(Buffer.concat(passed), `pieces of ${size}`).toEqual(wanted);

@@ -8,39 +8,53 @@ import { Duplex } from 'node:stream';
 
 type Done = (error?: Error | null) => void;
 
+interface Filter {
+  pass(data: Buffer): Buffer;
+}
+
+export interface Gate {
+  /** Whether output must be held back now. */
+  readonly isSilent: () => boolean;
+  /** Called when output is held back. The owner calls {@link GatedStream.flush} when the silence may have ended. */
+  readonly onHold: () => void;
+  readonly filters: { readonly incoming: Filter; readonly outgoing: Filter } | undefined;
+}
+
 export class GatedStream extends Duplex {
   readonly #socket: Socket;
-  #isSilent = false;
+  readonly #gate: Gate;
   #held: (() => void) | undefined;
 
-  /**
-   * @param first what was read of it already
-   * @param read changes what comes in
-   */
-  constructor(socket: Socket, first: Buffer, read: (data: Buffer) => Buffer) {
+  /** @param first the bytes that were already read from the socket */
+  constructor(socket: Socket, first: Buffer, gate: Gate) {
     super({ allowHalfOpen: true });
     this.#socket = socket;
-    this.#pushSome(read(first));
+    this.#gate = gate;
+    this.#receive(first);
     socket.on('data', (data) => {
-      if (!this.#pushSome(read(data))) socket.pause();
+      if (!this.#receive(data)) socket.pause();
     });
-    socket.on('end', () => this.push(null));
+    // A graceful close would be held back, and keep the connection's calls and name until the silence ends.
+    socket.on('end', () => (gate.isSilent() ? this.destroy() : this.push(null)));
     socket.on('error', (error) => this.destroy(error));
     socket.on('close', () => this.destroy());
   }
 
-  /** Holds back what is written from now on, or lets it go. */
-  set isSilent(isSilent: boolean) {
-    this.#isSilent = isSilent;
-    if (isSilent) return;
+  /** Sends the output that was held back, or holds it again if the connection is still silent. */
+  flush(): void {
     const held = this.#held;
     this.#held = undefined;
-    held?.();
+    if (held !== undefined) this.#pass(held);
   }
 
-  /** Skips empty chunks. @returns false if the reader's buffer is full */
-  #pushSome(data: Buffer): boolean {
-    return data.length === 0 || this.push(data);
+  /** @returns false if the reader's buffer is full */
+  #receive(data: Buffer): boolean {
+    const filtered = this.#gate.filters?.incoming.pass(data) ?? data;
+    return filtered.length === 0 || this.push(filtered);
+  }
+
+  #send(data: Buffer, done: Done): void {
+    this.#pass(() => this.#socket.write(this.#gate.filters?.outgoing.pass(data) ?? data, done));
   }
 
   override _read(): void {
@@ -49,11 +63,11 @@ export class GatedStream extends Duplex {
 
   // A stream asks for one write at a time, so there is never more than one to hold.
   override _write(chunk: Buffer, _encoding: BufferEncoding, done: Done): void {
-    this.#pass(() => this.#socket.write(chunk, done));
+    this.#send(chunk, done);
   }
 
   override _writev(chunks: readonly { readonly chunk: Buffer }[], done: Done): void {
-    this.#pass(() => this.#socket.write(Buffer.concat(chunks.map(({ chunk }) => chunk)), done));
+    this.#send(Buffer.concat(chunks.map(({ chunk }) => chunk)), done);
   }
 
   override _final(done: Done): void {
@@ -67,7 +81,8 @@ export class GatedStream extends Duplex {
   }
 
   #pass(write: () => void): void {
-    if (this.#isSilent) this.#held = write;
-    else write();
+    if (!this.#gate.isSilent()) return write();
+    this.#held = write;
+    this.#gate.onHold();
   }
 }

@@ -18,8 +18,8 @@ const backendThat = (onInput: (listener: OutsideListener) => void): Backend => (
   requestBytesMax: () => 1000,
 });
 
-async function listen(backend: Backend): Promise<number> {
-  const port = await MemberPort.listen(await freeClientPort(1), backend);
+async function listen(backend: Backend, connectionsMax?: number): Promise<number> {
+  const port = await MemberPort.listen(await freeClientPort(1), backend, connectionsMax);
   onTestFinished(() => port.close());
   return port.port;
 }
@@ -39,13 +39,42 @@ it('a limit of the run reaches the client as the error of its call', async () =>
 
 it('a connection beyond the limit of a member is refused', async () => {
   const calls = new EventTarget();
-  const port = await listen(backendThat(() => void calls.dispatchEvent(new Event('call'))));
-  for (let i = 0; i < 1000; i++) {
+  const port = await listen(
+    backendThat(() => void calls.dispatchEvent(new Event('call'))),
+    20,
+  );
+  for (let i = 0; i < 20; i++) {
     const socket = connect(port, '127.0.0.1').on('error', () => undefined); // reset when the port closes
     socket.resume().write('GET /health HTTP/1.1\r\nHost: a\r\n\r\n');
     await once(calls, 'call');
   }
-  await expectRefusal(port, 'etcd-playground: a member has at most 1000 connections');
+  await expectRefusal(port, 'etcd-playground: a member has at most 20 connections');
+});
+
+it.each([
+  ['HTTP', (port: number) => connect(port, '127.0.0.1').end('GET /health HTTP/1.1\r\nHost: a\r\n\r\n')],
+  [
+    'gRPC',
+    (port: number, called: Promise<unknown>) => {
+      const client = new GrpcClient(`http://127.0.0.1:${port}`);
+      void client.ask(MaintenanceService.Status, {});
+      void called.then(() => client.close());
+    },
+  ],
+])('a connection that closes while it is cut off is released at once: %s', async (_protocol, callAndClose) => {
+  const events = new EventTarget();
+  const seen: string[] = [];
+  const report = (event: string): void => {
+    seen.push(event);
+    events.dispatchEvent(new Event(event));
+  };
+  const port = await listen({
+    connect: () => ({ send: () => report('send'), close: () => report('close'), isSilent: () => true }),
+    requestBytesMax: () => 1000,
+  });
+  callAndClose(port, once(events, 'send'));
+  await once(events, 'close');
+  expect(seen).toContain('send');
 });
 
 it('a call beyond the limit of a connection is refused until another one ends', () => {

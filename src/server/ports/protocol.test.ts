@@ -155,15 +155,19 @@ describe('gRPC', () => {
     const [key, value] = [utf8('large'), new Uint8Array(1_000_000).fill(120)];
     await client.ask(KVService.Put, { ...PutRequest.decode(EMPTY_BYTES), key, value });
     const call = client.open(KVService.Range);
-    call.stream.pause();
+    // Like grpc-go, ping whenever data arrives and no ping is outstanding.
+    let [sent, acknowledged] = [0, 0];
+    call.stream.on('data', () => {
+      if (sent > acknowledged) return;
+      sent++;
+      client.session.ping(() => acknowledged++);
+    });
     call.send({ ...RangeRequest.decode(EMPTY_BYTES), key });
     call.stream.end();
-    await once(call.stream, 'response');
-    for (let sent = 0; sent < 10; sent++) await new Promise((resolve) => client.session.ping(resolve));
-    call.stream.resume();
     const { status, messages } = await call.ended;
     client.close();
     expect([status, messages[0]?.kvs[0]?.value.length]).toEqual([0, value.length]);
+    expect(sent).toBeGreaterThan(4);
   });
 
   it('takes many large values at once from one connection', async () => {
@@ -179,12 +183,14 @@ describe('gRPC', () => {
   });
 });
 
-/** All that comes back on a connection, until it is closed or nothing has come for a while. */
-async function say(text: string): Promise<string> {
+/** Returns what comes back on a connection, until it is closed or the text matches `until`. */
+async function say(text: string, until?: RegExp): Promise<string> {
   const socket = connect(Number(new URL(endpoint).port), '127.0.0.1');
-  socket.setTimeout(300, () => socket.destroy());
   let heard = '';
-  socket.on('data', (data) => (heard += data.toString()));
+  socket.on('data', (data) => {
+    heard += data.toString();
+    if (until?.test(heard) === true) socket.destroy();
+  });
   socket.write(text);
   await once(socket, 'close');
   return heard;
@@ -192,7 +198,9 @@ async function say(text: string): Promise<string> {
 
 describe('HTTP', () => {
   it('tells at once that a change of the v2 API is being waited for', async () => {
-    expect(await say('GET /v2/keys/a?wait=true HTTP/1.1\r\nHost: a\r\n\r\n')).toMatch(/^HTTP\/1.1 200 OK\r\n[^]*X-Etcd-Index: \d+/);
+    expect(await say('GET /v2/keys/a?wait=true HTTP/1.1\r\nHost: a\r\n\r\n', /\r\n\r\n/)).toMatch(
+      /^HTTP\/1.1 200 OK\r\n[^]*X-Etcd-Index: \d+/,
+    );
   });
 
   it('answers requests in a row, and says when it closes', async () => {
