@@ -12,6 +12,8 @@ export interface Reply<Response> {
 }
 
 const MESSAGE_MAX = 64 * 1024 * 1024;
+/** Tests should meet the server's limits, not the client's. */
+const OPTIONS = { maxSessionMemory: 1000, maxSendHeaderBlockLength: MESSAGE_MAX };
 
 /** An open stream of messages. */
 export class GrpcStream<Request, Response> {
@@ -68,7 +70,7 @@ export class GrpcClient {
   readonly session: ClientHttp2Session;
 
   constructor(endpoint: string) {
-    this.session = connect(endpoint);
+    this.session = connect(endpoint, OPTIONS);
     this.session.on('error', () => undefined); // its calls end too
   }
 
