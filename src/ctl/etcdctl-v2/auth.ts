@@ -2,6 +2,7 @@
 
 import { goJsonString } from '#api/json/encode.ts';
 import { fromUtf8 } from '#kernel/bytes.ts';
+import { encodeUriBytes } from '#kernel/text/byte-escapes.ts';
 import { readHidden } from '#ctl/etcdctl/connection/hidden-input.ts';
 import { exit, flagBool, flagList, flagString, stop, type Answer, type Ask, type Script, type ScriptContext } from '#ctl/etcdctl/script.ts';
 import type { V2Command } from '#ctl/etcdctl-v2/cli.ts';
@@ -43,8 +44,8 @@ function* ask(
 
 const get = (target: string): V2Request => ({ method: 'GET', target });
 const put = (target: string, body: string): V2Request => ({ method: 'PUT', target, contentType: 'application/json', body });
-const userPath = (name: string): string => `/v2/auth/users/${encodeURIComponent(name)}`;
-const rolePath = (name: string): string => `/v2/auth/roles/${encodeURIComponent(name)}`;
+const userPath = (name: string): string => `/v2/auth/users/${encodeUriBytes(name)}`;
+const rolePath = (name: string): string => `/v2/auth/roles/${encodeUriBytes(name)}`;
 
 function single(ctx: ScriptContext, missing: string): string {
   const [name] = ctx.args;

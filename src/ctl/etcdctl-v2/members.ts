@@ -1,6 +1,7 @@
 /** cluster-health and the member commands of etcdctl for v2. */
 
 import { fromUtf8 } from '#kernel/bytes.ts';
+import { encodeUriBytes } from '#kernel/text/byte-escapes.ts';
 import type { Plain } from '#kernel/plain.ts';
 import { become, exit, flagBool, stop, type Answer, type Ask, type Script, type ScriptContext } from '#ctl/etcdctl/script.ts';
 import { urlProblem } from '#kernel/text/member-urls.ts';
@@ -111,7 +112,7 @@ function* remove(ctx: ScriptContext): Script {
   const members = yield* ask(ctx, client, MEMBERS, [200]);
   if (!members.ok) return stop(1, `Error while verifying ID against known members: ${members.text}\n`);
   if (!membersOf(members.response).some((m) => m.id === id)) return stop(1, `Couldn't find a member in the cluster with an ID of ${id}.\n`);
-  const target = `/v2/members/${encodeURIComponent(id)}`;
+  const target = `/v2/members/${encodeUriBytes(id)}`;
   const removed = yield* ask(ctx, members.client, { method: 'DELETE', target }, [204, 410]);
   if (!removed.ok) return stop(1, `Received an error trying to remove member ${id}: ${removed.text}`.replace(/\n?$/, '\n'));
   ctx.stdout(`Removed member ${id} from cluster\n`);
@@ -123,7 +124,7 @@ function* update(ctx: ScriptContext): Script {
   if (id === undefined || urls === undefined || ctx.args.length !== 2)
     return stop(1, 'Provide an ID and a list of comma separated peerURL (0xabcd http://example.com,http://example1.com)\n');
   const client = yield* newClient(ctx);
-  const target = `/v2/members/${encodeURIComponent(id)}`;
+  const target = `/v2/members/${encodeUriBytes(id)}`;
   const body = urlsBody(urls.split(','));
   const updated = yield* ask(ctx, client, { method: 'PUT', target, contentType: JSON_TYPE, body }, [204], [404, 409]);
   if (!updated.ok) return stop(1, `${updated.text}\n`);

@@ -232,7 +232,9 @@ function joinWords(words: readonly Word[]): string {
   let previous: Word | undefined;
   for (const word of words) {
     const joined = previous !== undefined && (previous.text === '>' || previous.text === '<') && word.column === previous.column + 1;
-    text += `${previous === undefined || joined ? '' : ' '}${word.quoted ? JSON.stringify(word.text) : word.text}`;
+    // A condition has no escapes such as `\n`, so only quotes and backslashes are escaped.
+    const written = word.quoted ? `"${word.text.replace(/["\\]/g, '\\$&')}"` : word.text;
+    text += `${previous === undefined || joined ? '' : ' '}${written}`;
     previous = word;
   }
   return text;

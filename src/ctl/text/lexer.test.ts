@@ -1,5 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { textOfBytes } from '#kernel/bytes.ts';
+import { anyBytes } from '#kernel/testing/any-bytes.ts';
 import { quoteWord, quoteWords } from '#kernel/text/shell-quote.ts';
 import { lex } from '#ctl/text/lexer.ts';
 import { parseScenarioLine } from '#ctl/scenario-line.ts';
@@ -19,6 +21,19 @@ describe('lexer', () => {
     );
     expect(quoteWord('plain/key-1')).toBe('plain/key-1');
     expect(quoteWord("it's")).toBe("'it'\\''s'");
+  });
+  test('raw bytes are quoted as in bash and read back unchanged', () => {
+    expect(quoteWord('a\udcff')).toBe(String.raw`$'a\xff'`);
+    expect(texts(String.raw`$'a\xff' $'\377' $'\xc3\xbf'`)).toEqual(['a\udcff', '\udcff', 'ÿ']);
+    fc.assert(
+      fc.property(fc.array(anyBytes.map(textOfBytes)), (pieces) => {
+        const words = [...pieces, pieces.join(''), '\udcc3\udcbf'];
+        expect(texts(quoteWords(words))).toEqual(words);
+      }),
+    );
+  });
+  test('reads the escapes that earlier releases wrote to scenario files', () => {
+    expect(texts(String.raw`$'a\udcff\u0000\u0080'`)).toEqual(['a\udcff\0\u0080']);
   });
   test('quotes, escapes, empty words and comments', () => {
     expect(texts(`put "key with space" 'a"b' c\\ d "" x"y"z "q\\"\\n" # comment`)).toEqual([

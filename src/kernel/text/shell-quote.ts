@@ -1,10 +1,17 @@
 /** Words as a shell reads them back. */
 
+import { hexEscapes, mergeRawBytes } from '#kernel/text/byte-escapes.ts';
+
 const WRITTEN: Readonly<Record<string, string>> = { '\n': '\\n', '\t': '\\t', '\r': '\\r', '\\': '\\\\', "'": "\\'" };
 
 /** Writes a word in bash's `$'…'`. */
-const quoteAnsi = (text: string): string =>
-  `$'${text.replace(/[\p{Cc}\p{Cs}\u2028\u2029\\']/gu, (ch) => WRITTEN[ch] ?? `\\u${ch.charCodeAt(0).toString(16).padStart(4, '0')}`)}'`;
+function quoteAnsi(text: string): string {
+  // Raw bytes that together form a character would be read back as that character, which changes a recorded command.
+  const bytesAsHex = mergeRawBytes(text) === text;
+  const escape = (ch: string): string =>
+    WRITTEN[ch] ?? (bytesAsHex && /[\udc80-\udcff]/.test(ch) ? hexEscapes(ch) : `\\u${ch.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return `$'${text.replace(/[\p{Cc}\p{Cs}\u2028\u2029\\']/gu, escape)}'`;
+}
 
 /** A word that stands for itself, whatever it holds. */
 export const inSingleQuotes = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`;

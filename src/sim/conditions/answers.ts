@@ -8,7 +8,7 @@ import { evaluate, workingLeader, type PredicateMember, type PredicateWorld } fr
 import type { Outcome, Predicate } from '#ctl/predicate/predicate.ts';
 import type { Inspection } from '#etcd/contract/step.ts';
 import { prefixEnd } from '#ctl/etcdctl/kv-ops.ts';
-import { EMPTY_BYTES, fromUtf8, utf8 } from '#kernel/bytes.ts';
+import { bytesOfText, EMPTY_BYTES, textOfBytes } from '#kernel/bytes.ts';
 import type { Plain } from '#kernel/plain.ts';
 import { faultsInForce } from '#sim/faults/in-force.ts';
 import { momentOf, type MomentEvents } from '#sim/conditions/moment-events.ts';
@@ -30,7 +30,7 @@ export type Answers = Pick<ReadonlyMap<string, Plain>, 'get' | 'has'>;
 export const questionKey = ({ actor, inspection }: Question): string => {
   switch (inspection.type) {
     case 'keys':
-      return `${actor} keys ${inspection.limit} ${fromUtf8(inspection.key)} ${fromUtf8(inspection.rangeEnd)}`;
+      return `${actor} keys ${inspection.limit} ${textOfBytes(inspection.key)} ${textOfBytes(inspection.rangeEnd)}`;
     case 'log':
       return `${actor} log ${inspection.from} ${inspection.to}`;
     default:
@@ -111,13 +111,13 @@ class WorldView implements PredicateWorld {
   }
 
   #key(member: number, key: string): Plain {
-    const keys = this.#ask(member, { type: 'keys', key: utf8(key), rangeEnd: EMPTY_BYTES, revision: 0, limit: 1 }, 'keys');
+    const keys = this.#ask(member, { type: 'keys', key: bytesOfText(key), rangeEnd: EMPTY_BYTES, revision: 0, limit: 1 }, 'keys');
     return Array.isArray(keys) ? (keys as readonly Plain[])[0] : undefined; // isArray forgets the items' type
   }
 
   keyValue(member: number, key: string): string | undefined {
     const value = fieldOf(this.#key(member, key), 'value');
-    return value instanceof Uint8Array ? fromUtf8(value) : undefined;
+    return value instanceof Uint8Array ? textOfBytes(value) : undefined;
   }
 
   leaseOf(member: number, key: string): string {
@@ -126,14 +126,20 @@ class WorldView implements PredicateWorld {
   }
 
   owner(member: number, prefix: string): string {
-    const inspection = { type: 'keys', key: utf8(prefix), rangeEnd: prefixEnd(utf8(prefix)), revision: 0, limit: OWNER_KEYS_MAX } as const;
+    const inspection = {
+      type: 'keys',
+      key: bytesOfText(prefix),
+      rangeEnd: prefixEnd(bytesOfText(prefix)),
+      revision: 0,
+      limit: OWNER_KEYS_MAX,
+    } as const;
     const keys = this.#ask(member, inspection, 'keys');
     let first: { readonly key: string; readonly revision: number } | undefined;
     const list = Array.isArray(keys) ? (keys as readonly Plain[]) : []; // isArray forgets the items' type
     for (const found of list) {
       const [key, revision] = [fieldOf(found, 'key'), fieldOf(found, 'createRevision')];
       if (!(key instanceof Uint8Array) || typeof revision !== 'number') continue;
-      if (first === undefined || revision < first.revision) first = { key: fromUtf8(key), revision };
+      if (first === undefined || revision < first.revision) first = { key: textOfBytes(key), revision };
     }
     return first?.key ?? 'none';
   }

@@ -197,6 +197,27 @@ describe('what would give a wrong result is refused, with what to type instead',
   });
 });
 
+// The expected bytes were printed by bash 5.2 with GNU tools and mawk in a UTF-8 locale.
+describe('bytes that are not ASCII', () => {
+  it.each([
+    [String.raw`printf %s $'\377\0123\1'`, 'ff0a3301'],
+    [String.raw`printf %s $'a\xff\0b'c`, '61ff63'],
+    [String.raw`printf %s $'\xff\U0001F600\u41\E\?\cA\c?\q\x'`, 'fff09f9880411b3f017f5c715c78'],
+    [String.raw`[ $'\xc3\xbf' = ÿ ] && [ $'\xc3'$'\xbf' = ÿ ] && printf y`, '79'],
+    ["x=$'\\xc3'; x+=$'\\xbf'; printf ${#x}", '31'],
+    ['x=a😀b; printf %s "${x:1:1}"', 'f09f9880'],
+    [String.raw`printf '\U0001F600\u41\E'`, 'f09f9880411b'],
+    ["printf '%c%.1s%.3s' é é 😀", 'c3c3f09f98'],
+    [String.raw`printf %d "'"$'\xff'`, '323535'],
+    [String.raw`printf %q $'a\xff'`, '2427615c33373727'],
+    [String.raw`printf 'a\xffb' | tr '\377' '\376'`, '61fe62'],
+    [String.raw`printf 'a\xffbÿ' | tr -d '\200-\377'`, '6162'],
+    [String.raw`printf 'a\xffb' | { read -d $'\xff' x; printf %s "$x"; }`, '61'],
+    [String.raw`awk 'BEGIN { printf "\377%c\303\251", 254 }'`, 'fffec3a9'],
+    [String.raw`printf '\xef\xbb\xbfa\xc2\xa0b\n' | xargs printf '<%s>'`, '3cefbbbf61c2a0623e'],
+  ])('%s', (line, hex) => prints(`{ ${line}; } | xxd -p`, `${hex}\n`));
+});
+
 it('every command refuses an option that it does not know, by its name', () => {
   const takeAnyWord = ['echo', ':', 'true', 'false', 'test', '[', 'expr', 'let', 'getopts', 'at', 'help'];
   const ofTyping = ['complete', 'compopt', 'bind'];

@@ -1,5 +1,7 @@
 /** The words of an awk program. */
 
+import { textOfBytes } from '#kernel/bytes.ts';
+import { mergeRawBytes } from '#kernel/text/byte-escapes.ts';
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
 
 export interface AwkToken {
@@ -78,6 +80,8 @@ const ESCAPES: Readonly<Record<string, string>> = {
 };
 /** An escape that is none stays, for expressions such as `"\."`. */
 export const unescape = (text: string): string =>
-  text.replace(/\\(?:([0-7]{1,3})|([\s\S]))/g, (all, octal: string | undefined, ch: string | undefined) =>
-    octal === undefined ? (ESCAPES[ch ?? ''] ?? all) : String.fromCharCode(Number.parseInt(octal, 8)),
+  mergeRawBytes(
+    text.replace(/\\(?:([0-7]{1,3})|([\s\S]))/g, (all, octal: string | undefined, ch: string | undefined) =>
+      octal === undefined ? (ESCAPES[ch ?? ''] ?? all) : textOfBytes(Uint8Array.of(Number.parseInt(octal, 8))),
+    ),
   );

@@ -65,7 +65,7 @@ export function formatted(values: readonly AwkValue[]): string {
     .filter((kind) => kind !== '%');
   const args = rest.slice(0, kinds.length).map((value, i) => {
     const kind = kinds[i] ?? 's';
-    if (kind === 'c') return typeof value !== 'string' ? String.fromCharCode(numberOf(value)) : textOf(value);
+    if (kind === 'c') return typeof value !== 'string' ? textOfBytes(Uint8Array.of(numberOf(value))) : textOf(value);
     if (kind === 's') return textOf(value);
     return String('diouxX'.includes(kind) ? BigInt(Math.trunc(numberOf(value)) || 0) : numberOf(value));
   });

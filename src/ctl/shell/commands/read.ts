@@ -11,7 +11,7 @@ import { readLine } from '#ctl/shell/streams.ts';
 import type { Task } from '#ctl/shell/task.ts';
 import { spanMicros } from '#ctl/shell/tools/span.ts';
 import { ShellArray } from '#ctl/shell/words/arrays.ts';
-import { bytesOfText, utf8 } from '#kernel/bytes.ts';
+import { bytesOfText } from '#kernel/bytes.ts';
 
 const TIMED_OUT = 142;
 const INPUT_LOOKS_MICROS = 50_000;
@@ -34,7 +34,7 @@ export const read: ShellCommand = function* (frame, args) {
   if (flags.has('t') && !(yield* comesWithin(frame, input, spanMicros(flags.get('t') ?? '') ?? 0))) return TIMED_OUT;
   const delimiter = flags.get('d');
   if (flags.has('N')) throw unsupported('read', '-N', 'use -n, or head -c');
-  let line = yield* readLine(input, delimiter === undefined ? undefined : (utf8(delimiter)[0] ?? 0));
+  let line = yield* readLine(input, delimiter === undefined ? undefined : (bytesOfText(delimiter)[0] ?? 0));
   const goesOn = (part: string): boolean => !flags.has('r') && delimiter === undefined && part.replaceAll('\\\\', '').endsWith('\\');
   while (line?.complete === true && goesOn(line.text)) {
     const next = yield* readLine(input);

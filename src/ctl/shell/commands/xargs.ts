@@ -27,14 +27,15 @@ export function* xargs<W>(frame: Frame<W>, args: readonly string[]): Task<number
   if (input === undefined) return 1;
   const text = textOfBytes(yield* readAll(input.pipe));
   const quiet = { ...frame, streams: { ...frame.streams, stdin: Pipe.of(EMPTY_BYTES), typed: false } };
-  const wordsOf = (some: string): readonly string[] => (some.match(/(?:"[^"\n]*"|'[^'\n]*'|\\.|\S)+/g) ?? []).map(unquoted);
+  // Only ASCII whitespace separates words: `\s` would also match a byte order mark or a no-break space in a key.
+  const wordsOf = (some: string): readonly string[] => (some.match(/(?:"[^"\n]*"|'[^'\n]*'|\\.|[^ \t-\r])+/g) ?? []).map(unquoted);
   const separator = flags.has('0') ? '\0' : delimiter;
-  const whole = text.split('\n').filter((line) => line.trim() !== '');
+  const whole = text.split('\n').filter((line) => /[^ \t-\r]/.test(line));
   const items =
     separator !== undefined
       ? text.split(separator).filter((item, i, list) => item !== '' || i < list.length - 1)
       : replace !== undefined
-        ? whole.map((line) => unquoted(line.trimStart()))
+        ? whole.map((line) => unquoted(line.replace(/^[ \t-\r]+/, '')))
         : wordsOf(text);
   let code = 0;
   const run = function* (argv: readonly string[]): Task<void, W> {

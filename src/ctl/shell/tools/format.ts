@@ -1,19 +1,33 @@
 /** What echo and printf print. */
 
 import { CommandProblem } from '#ctl/shell/command-problem.ts';
+import { decodeAnsiQuoted } from '#ctl/text/ansi-quote.ts';
 import { bytesOfText, concatBytes, utf8, type Bytes } from '#kernel/bytes.ts';
 
-const ESCAPES: Readonly<Record<string, number>> = { n: 10, t: 9, r: 13, a: 7, b: 8, f: 12, v: 11, '\\': 92, e: 27, '"': 34, "'": 39 };
+const ESCAPES: Readonly<Record<string, number>> = {
+  n: 10,
+  t: 9,
+  r: 13,
+  a: 7,
+  b: 8,
+  f: 12,
+  v: 11,
+  '\\': 92,
+  e: 27,
+  E: 27,
+  '"': 34,
+  "'": 39,
+};
 
 /** Escapes as bytes, so that `\xff` is that byte. */
 export function unescape(text: string): Bytes {
   const parts: Bytes[] = [];
   let last = 0;
-  for (const match of text.matchAll(/\\(x[0-9a-fA-F]{1,2}|u[0-9a-fA-F]{4}|0?[0-7]{1,3}|[ntrabfve\\"'])/g)) {
+  for (const match of text.matchAll(/\\(x[0-9a-fA-F]{1,2}|u[0-9a-fA-F]{1,4}|U[0-9a-fA-F]{1,8}|0?[0-7]{1,3}|[ntrabfveE\\"'])/g)) {
     const [whole, code = ''] = match;
     parts.push(bytesOfText(text.slice(last, match.index)));
     last = match.index + whole.length;
-    if (code.startsWith('u')) parts.push(bytesOfText(String.fromCharCode(Number.parseInt(code.slice(1), 16))));
+    if (/^u/i.test(code)) parts.push(bytesOfText(decodeAnsiQuoted(whole)));
     else if (code.startsWith('x')) parts.push(Uint8Array.of(Number.parseInt(code.slice(1), 16)));
     else if (/^\d/.test(code)) parts.push(Uint8Array.of(Number.parseInt(code, 8) & 255));
     else parts.push(Uint8Array.of(ESCAPES[code] ?? 0));
@@ -106,15 +120,15 @@ function convert(kind: string, arg: string, precision: string | undefined): Byte
   if (/[feg]/.test(kind) && arg !== 'NaN' && Number.isNaN(Number(arg))) throw new CommandProblem(`printf: ${arg}: invalid number`);
   switch (kind) {
     case 's':
-      return bytesOfText(precision === undefined ? arg : arg.slice(0, Number(precision)));
+      return bytesOfText(arg).subarray(0, precision === undefined ? undefined : Number(precision));
     case 'b':
       return unescape(arg);
     case 'q':
       if (arg === '') return utf8("''");
       // As bash does it: a backslash before what means something.
-      return bytesOfText(/[\0-\x1f]/.test(arg) ? `$'${escaped(arg)}'` : arg.replace(/[^\w@%+=:,./\u0080-\uffff-]/g, '\\$&'));
+      return bytesOfText(/[\0-\x1f\udc80-\udcff]/u.test(arg) ? `$'${escaped(arg)}'` : arg.replace(/[^\w@%+=:,./\u0080-\uffff-]/g, '\\$&'));
     case 'c':
-      return bytesOfText(arg.slice(0, 1));
+      return bytesOfText(arg).subarray(0, 1);
     case 'd':
     case 'i':
       return bytesOfText(
@@ -141,12 +155,12 @@ function convert(kind: string, arg: string, precision: string | undefined): Byte
 
 const WRITTEN: Readonly<Record<string, string>> = { '\n': '\\n', '\t': '\\t', '\r': '\\r', "'": "\\'", '\\': '\\\\' };
 const escaped = (text: string): string =>
-  text.replace(/[\0-\x1f'\\]/g, (ch) => WRITTEN[ch] ?? `\\${ch.charCodeAt(0).toString(8).padStart(3, '0')}`);
+  text.replace(/[\0-\x1f\udc80-\udcff'\\]/gu, (ch) => WRITTEN[ch] ?? `\\${(bytesOfText(ch)[0] ?? 0).toString(8).padStart(3, '0')}`);
 
 function numberOf(text: string): bigint {
   if (text === '') return 0n;
   if (/^\s/.test(text)) return numberOf(text.trimStart());
-  if (/^["']/.test(text)) return BigInt(text.codePointAt(1) ?? 0);
+  if (/^["']/.test(text)) return BigInt((/^.[\udc80-\udcff]/u.test(text) ? bytesOfText(text)[1] : text.codePointAt(1)) ?? 0);
   if (/^0[0-7]+$/.test(text)) return BigInt(`0o${text}`);
   if (/^-?(0[xX][0-9a-fA-F]+|\d+)$/.test(text)) return text.startsWith('-') ? -BigInt(text.slice(1)) : BigInt(text);
   throw new CommandProblem(`printf: ${text}: invalid number`);

@@ -2,6 +2,7 @@
  * Assignments: `a=b`, `a+=b`, arrays as wholes `a=(x [7]=y)` and by item `a[i]=x`; and the commands that declare names.
  */
 
+import { mergeRawBytes } from '#kernel/text/byte-escapes.ts';
 import { CommandProblem, EndingProblem } from '#ctl/shell/command-problem.ts';
 import { parse, type ArrayValue, type Assignment, type Command, type Word } from 'unbash';
 import { readOptions } from '#ctl/shell/commands/options.ts';
@@ -46,7 +47,7 @@ export function* assign<W>(part: Assignment, frame: Frame<W>, named = false): Ta
     if (state.variables.get(name)?.fixed === true && !state.isFile) throw new EndingProblem(`${name}: readonly variable`);
     if (state.variables.get(name)?.isInteger === true)
       setVariable(state, name, String(integerIn(frame, text) + (append ? integerIn(frame, name) : 0n)));
-    else setVariable(state, name, append ? (variable(state, name) ?? '') + text : text);
+    else setVariable(state, name, append ? mergeRawBytes((variable(state, name) ?? '') + text) : text);
   } else yield* assignItem(name, index, value, frame, append);
 }
 

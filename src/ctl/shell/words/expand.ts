@@ -12,8 +12,7 @@ import { applyOperation } from '#ctl/shell/words/parameter.ts';
 import { isPattern, matchesPattern, patternFlags, patternOf, textOf, type PatternPiece } from '#ctl/shell/words/pattern.ts';
 import { arrayNamed, endingCode, variable, namesWith, type ShellState, SHELL_PID } from '#ctl/shell/state.ts';
 import type { Task } from '#ctl/shell/task.ts';
-import { unescape } from '#ctl/shell/tools/format.ts';
-import { textOfBytes } from '#kernel/bytes.ts';
+import { decodeAnsiQuoted } from '#ctl/text/ansi-quote.ts';
 import { inSingleQuotes } from '#kernel/text/shell-quote.ts';
 
 /** Words that one command may grow to. */
@@ -156,8 +155,8 @@ function* addPart<W>(frame: Frame<W>, written: WordPart, fields: Fields, quoting
     case 'Literal':
     case 'SingleQuoted':
       return fields.add(part.value);
-    case 'AnsiCQuoted': // the parser knows text only, and `\xff` is a byte
-      return fields.add(part.value.includes('\ufffd') ? textOfBytes(unescape(part.text.slice(2, -1))) : part.value);
+    case 'AnsiCQuoted': // The parser's value loses bytes that are not UTF-8. As in bash, a NUL ends the string.
+      return fields.add(decodeAnsiQuoted(part.text.slice(2, -1)).replace(/\0.*/s, ''));
     case 'DoubleQuoted':
     case 'LocaleString': {
       const [only] = part.parts.length === 1 ? part.parts.map((inner) => direct(frame, inner)) : [];

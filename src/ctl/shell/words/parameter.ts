@@ -39,9 +39,10 @@ export function* applyOperation<W>(
     case 'Slice': {
       const from = numberIn(frame, textOf(yield* expand(operation.offset)));
       const length = operation.length === undefined ? undefined : numberIn(frame, textOf(yield* expand(operation.length)));
-      const begin = from < 0 ? text.length + from : from;
+      const characters = Array.from(text);
+      const begin = from < 0 ? characters.length + from : from;
       if (begin < 0) return '';
-      return length === undefined ? text.slice(begin) : text.slice(begin, length < 0 ? text.length + length : begin + length);
+      return characters.slice(begin, length === undefined || length < 0 ? length : begin + length).join('');
     }
     case 'CaseModification': {
       const { operator } = operation;

@@ -1,5 +1,6 @@
 /** Shell patterns (`*`, `?`, `[a-z]`, `+(a|b)`) as regular expressions, for file names, `case` and `${x%…}`. */
 
+import { mergeRawBytes } from '#kernel/text/byte-escapes.ts';
 import { regexOf, tryRegex, type Regex } from '#ctl/shell/regex/regex.ts';
 import { ESCAPING_SET } from '#ctl/shell/regex/sets.ts';
 import { patternText } from '#kernel/text/pattern-text.ts';
@@ -10,7 +11,7 @@ export interface PatternPiece {
   readonly literal: boolean;
 }
 
-export const textOf = (pieces: readonly PatternPiece[]): string => pieces.map(({ text }) => text).join('');
+export const textOf = (pieces: readonly PatternPiece[]): string => mergeRawBytes(pieces.map(({ text }) => text).join(''));
 
 const TOKEN = new RegExp(`[?*+@!]\\(|\\[!\\][^\\]]*\\]|${ESCAPING_SET.source}|\\\\?[^]`, 'gu');
 

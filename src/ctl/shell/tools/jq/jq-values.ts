@@ -4,6 +4,7 @@ import { CommandProblem } from '#ctl/shell/command-problem.ts';
 import { base64, fromBase64 } from '#kernel/text/base64.ts';
 import { jsonText, type Json } from '#ctl/shell/tools/jq/json-text.ts';
 import { fromUtf8, utf8 } from '#kernel/bytes.ts';
+import { encodeUriBytes } from '#kernel/text/byte-escapes.ts';
 
 /** An error of the filter, as jq words it. */
 export class JqProblem extends Error {
@@ -158,7 +159,7 @@ export function formatted(format: string, value: Json): string {
     case '@html':
       return text.replace(/[<>&'"]/g, (ch) => `&${HTML[ch] ?? ''};`);
     case '@uri':
-      return encodeURIComponent(text);
+      return encodeUriBytes(text);
     case '@csv':
     case '@tsv':
       if (!isList(value)) throw new JqProblem(`${described(value)} cannot be formatted, only an array can be`);

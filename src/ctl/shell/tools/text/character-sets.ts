@@ -1,5 +1,7 @@
 /** The sets of `tr`: ranges, classes and escapes. */
 
+import { bytesOfText, fromLatin1 } from '#kernel/bytes.ts';
+
 const CLASSES: Readonly<Record<string, string>> = {
   lower: 'abcdefghijklmnopqrstuvwxyz',
   upper: 'ABCDEFGHIJKLMNOPQRSTUVWXYZ',
@@ -14,8 +16,10 @@ const CLASSES: Readonly<Record<string, string>> = {
 };
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '\\': '\\', v: '\v', f: '\f', b: '\b', a: '\x07' };
 
-/** Its characters in order; a range or class counts each of its own. */
-export function charactersOf(set: string): readonly string[] {
+/** Expands a set into its bytes, in order. Like GNU tr, this treats a multibyte character as separate bytes. */
+export function bytesOfSet(text: string): readonly number[] {
+  const bytes = bytesOfText(text);
+  const set = fromLatin1(bytes, 0, bytes.length);
   const classes: Readonly<Record<string, string>> = {
     ...CLASSES,
     alpha: `${CLASSES['upper'] ?? ''}${CLASSES['lower'] ?? ''}`,
@@ -28,15 +32,15 @@ export function charactersOf(set: string): readonly string[] {
       /[0-7]/.test(code) ? String.fromCharCode(Number.parseInt(code, 8)) : (ESCAPES[code] ?? code),
     ),
   );
-  const out: string[] = [];
+  const out: number[] = [];
   for (let i = 0; i < plain.length; i++) {
     const from = plain[i]?.codePointAt(0) ?? 0;
     const to = items[i + 1] === '-' ? plain[i + 2]?.codePointAt(0) : undefined;
-    if (to === undefined || to < from || to - from > 0xffff) {
-      out.push(plain[i] ?? '');
+    if (to === undefined || to < from) {
+      out.push(from);
       continue;
     }
-    for (let code = from; code <= to; code++) out.push(String.fromCodePoint(code));
+    for (let code = from; code <= to; code++) out.push(code);
     i += 2;
   }
   return out;

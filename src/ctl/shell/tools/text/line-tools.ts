@@ -15,7 +15,7 @@ import { readAll, readLine, readSome, writeTo, type Sink } from '#ctl/shell/stre
 import { echoText, format } from '#ctl/shell/tools/format.ts';
 import { endFed, openSink } from '#ctl/shell/redirect.ts';
 import { openInputs, readLines } from '#ctl/shell/tools/inputs.ts';
-import { charactersOf } from '#ctl/shell/tools/text/character-sets.ts';
+import { bytesOfSet } from '#ctl/shell/tools/text/character-sets.ts';
 import { sort } from '#ctl/shell/tools/text/sort.ts';
 import { bytesOfText, textOfBytes, type Bytes } from '#kernel/bytes.ts';
 import { sizeOf } from '#ctl/shell/tools/size-tools.ts';
@@ -284,25 +284,25 @@ const tr: ShellCommand = function* (frame, args) {
   const [from = '', to = ''] = rest;
   if (rest.length < (flags.has('d') || flags.has('s') ? 1 : 2)) throw new CommandProblem('tr: missing operand');
 
-  const target = charactersOf(to.replace(/\[(\\?.)\*\]$/, '$1'));
-  const source = charactersOf(from).slice(0, flags.has('t') && to !== '' ? target.length : undefined);
+  const target = bytesOfSet(to.replace(/\[(\\?.)\*\]$/, '$1'));
+  const source = bytesOfSet(from).slice(0, flags.has('t') && to !== '' ? target.length : undefined);
   const complement = flags.has('c') || flags.has('C');
-  const has = (ch: string): boolean => source.includes(ch) !== complement;
-  const replace = (ch: string): string => {
-    if (!has(ch) || target.length === 0) return ch;
-    return complement ? (target.at(-1) ?? ch) : (target[Math.min(source.indexOf(ch), target.length - 1)] ?? ch);
+  const has = (byte: number): boolean => source.includes(byte) !== complement;
+  const replace = (byte: number): number => {
+    if (!has(byte) || target.length === 0) return byte;
+    return complement ? (target.at(-1) ?? byte) : (target[Math.min(source.indexOf(byte), target.length - 1)] ?? byte);
   };
-  let last = '';
+  let last: number | undefined;
   for (let data: Bytes = yield* readSome(frame.streams.stdin); data.length > 0; data = yield* readSome(frame.streams.stdin)) {
-    let out = '';
-    for (const ch of textOfBytes(data)) {
-      if (flags.has('d') && has(ch)) continue;
-      const next = flags.has('d') ? ch : replace(ch);
+    const out: number[] = [];
+    for (const byte of data) {
+      if (flags.has('d') && has(byte)) continue;
+      const next = flags.has('d') ? byte : replace(byte);
       if (flags.has('s') && next === last && (rest.length > 1 ? target.includes(next) : has(next))) continue;
       last = next;
-      out += next;
+      out.push(next);
     }
-    yield* print(frame, out);
+    yield* print(frame, Uint8Array.from(out));
   }
   return 0;
 };
