@@ -60,6 +60,22 @@ test('a key is put, found in the tree by keyboard, edited and deleted; each step
   await expect(playground.lastLine).toHaveText(/etcdctl .*del \/app\/name$/);
 });
 
+test('Watch and Delete act on the exact bytes of a binary key', async ({ playground, page }) => {
+  await open(playground, 'Keys');
+  await playground.type(String.raw`printf '%s\n' '' 'put a short' 'put "a\x00b" binary' '' '' | etcdctl txn`);
+  const rows = page.getByRole('tree', { name: 'Keys' }).getByRole('treeitem');
+  await expect(rows).toHaveCount(2);
+  await rows.filter({ hasText: String.raw`a\x00b` }).click();
+  const detail = page.getByRole('region', { name: String.raw`a\x00b` });
+  await detail.getByRole('button', { name: 'Watch' }).click();
+  await openView(playground, 'Watchers');
+  await expect(page.getByRole('list', { name: 'Watchers' }).locator('strong')).toHaveText(String.raw`a\x00b`);
+  await openView(playground, 'Keys');
+  await rows.filter({ hasText: String.raw`a\x00b` }).click();
+  await detail.getByRole('button', { name: 'Delete' }).click();
+  await expect(rows).toHaveText([/short/]);
+});
+
 test('a key has its menu, by mouse and by keyboard', async ({ playground, page }) => {
   await open(playground, 'Keys');
   await putKey(page, 'color', 'red');

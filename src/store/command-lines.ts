@@ -21,7 +21,10 @@ export type RequestInput =
 export function requestLine(input: RequestInput, clientUrl: string): string {
   const head = ['etcdctl', ...endpointFlag(clientUrl), input.method];
   const dashed = input.key.startsWith('-') || (input.method === 'put' && input.value.startsWith('-'));
-  const flags = [...(input.method !== 'put' && input.prefix ? ['--prefix'] : []), ...(dashed ? ['--'] : [])];
+  const prefix = input.method !== 'put' && input.prefix ? ['--prefix'] : [];
+  // `watch` runs the words after `--` as a command.
+  if (dashed && input.method === 'watch') return [`ETCDCTL_WATCH_KEY=${quoteWord(input.key)}`, ...head, ...prefix].join(' ');
+  const flags = [...prefix, ...(dashed ? ['--'] : [])];
   const words = input.method === 'put' ? [input.key, input.value] : [input.key];
   return [...head, ...flags, ...words.map((word) => (word === '' ? "''" : quoteWord(word)))].join(' ');
 }

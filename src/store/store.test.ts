@@ -281,6 +281,9 @@ describe('lines', () => {
     expect(requestLine({ method: 'del', key: 'a', prefix: false }, 'http://127.0.0.1:2579')).toBe(
       'etcdctl --endpoints=127.0.0.1:2579 del a',
     );
+    expect(requestLine({ method: 'watch', key: '-k', prefix: true }, 'http://127.0.0.1:2379')).toBe(
+      'ETCDCTL_WATCH_KEY=-k etcdctl watch --prefix',
+    );
     expect(partitionLine(['c', 'a'], ['a', 'b', 'c'])).toBe('play partition a,c / b');
   });
 });

@@ -28,6 +28,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/cli/incident/several-faults.test.ts',
   'src/checker/promises/planted-faults.test.ts',
   'src/host/data/data.test.ts',
+  'src/host/data/binary-keys.test.ts',
   'src/host/past/older-engine.test.ts',
   'src/host/run/command-form.test.ts',
   'src/sim/hosts/etcd-members.test.ts',

@@ -226,3 +226,16 @@ describe('the load generator', () => {
     expect(await tab.run('play traffic sideways')).toContain('needs start or stop');
   });
 });
+
+describe('key completion', () => {
+  it('quotes special characters and omits keys that cannot be arguments', async () => {
+    const tab = await new Tab().open();
+    await tab.run(
+      "etcdctl put 'a b' v",
+      String.raw`etcdctl put $'a\xff' v`,
+      String.raw`printf '%s\n' '' 'put "a\x00" v' '' '' | etcdctl txn`,
+    );
+    await tab.pass(SECOND);
+    expect((await tab.conductor.complete('main', 'etcdctl del a', 13)).words).toEqual([String.raw`a$'\xff'`, "a' 'b"]);
+  });
+});

@@ -6,8 +6,8 @@ import { resolvePath } from '#ctl/file-request.ts';
 import type { CompletionFacts } from '#host/terminal/completion.ts';
 import type { ReadableRun } from '#host/frame/readable-run.ts';
 import { readRange } from '#host/data/read-keys.ts';
-import { utf8 } from '#kernel/bytes.ts';
-import { showBytes } from '#view/data/byte-text.ts';
+import { bytesOfText, textOfBytes, utf8 } from '#kernel/bytes.ts';
+import { shellWord } from '#view/data/byte-text.ts';
 import { prefixEnd } from '#view/data/data.ts';
 
 /** Keys that are offered. */
@@ -34,5 +34,8 @@ async function keysOf(run: ReadableRun, member: string, prefix: string): Promise
   const key = prefix === '' ? Uint8Array.of(0) : utf8(prefix);
   const rangeEnd = prefixEnd(utf8(prefix));
   const { keys } = await readRange(run, { type: 'range', member, key, rangeEnd, revision: 0, limit: KEYS_MAX });
-  return keys.map((stored) => showBytes(stored.key));
+  // An argument cannot contain a NUL, and a leading dash would make it a flag.
+  const texts = keys.map((stored) => textOfBytes(stored.key)).filter((text) => !/^-|\0/.test(text));
+  // Only the special characters are quoted, so that the word still starts with the typed prefix.
+  return texts.map((text) => text.replace(/[^\p{L}\p{N}_./:@%+=,-]+/gu, (special) => shellWord(bytesOfText(special))));
 }

@@ -1,8 +1,9 @@
 /** One key in full: its value as text, JSON or hex, what etcd keeps of it, and what can be done with it. */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
-import { hexDump, prettyJson, shellWord, showBytes, textOf } from '#view/data/byte-text.ts';
+import { hexDump, prettyJson, showBytes, textOf } from '#view/data/byte-text.ts';
 import type { StoredKey } from '#view/data/data.ts';
+import { deleteLine, watchLine } from '#view/data/key-commands.ts';
 import { KeyHistory } from '#ui/data/KeyHistory.tsx';
 import { PutForm } from '#ui/data/parts/PutForm.tsx';
 import { useData, useDataMember, useDataWords, useFlags, useLines } from '#ui/data/parts/use-data.ts';
@@ -99,7 +100,7 @@ export function KeyDetail({ stored, isGone, onClose }: KeyDetailProps): JSX.Elem
             type="button"
             className="button"
             onClick={() => {
-              openInTerminal(etcdctl('watch', '--prev-kv', '--', shellWord(stored.key)));
+              openInTerminal(watchLine(etcdctl, stored.key, ['--prev-kv']));
             }}
           >
             {words.keys.watch}
@@ -111,7 +112,7 @@ export function KeyDetail({ stored, isGone, onClose }: KeyDetailProps): JSX.Elem
             className="button button-danger"
             disabled={isGone}
             onClick={() => {
-              run(etcdctl('del', ...(name.startsWith('-') ? ['--'] : []), shellWord(stored.key)));
+              run(deleteLine(etcdctl, stored.key));
             }}
           >
             {words.keys.remove}

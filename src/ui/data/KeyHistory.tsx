@@ -1,7 +1,8 @@
 /** Every change of a key that the member's store still has, with what each changed, and the way back to it. */
 
 import { useState, type JSX } from 'react';
-import { shellWord, showBytes } from '#view/data/byte-text.ts';
+import { showBytes } from '#view/data/byte-text.ts';
+import { putLine } from '#view/data/key-commands.ts';
 import type { Bytes } from '#kernel/bytes.ts';
 import { useData, useDataMember, useDataWords, useFlags, useLines } from '#ui/data/parts/use-data.ts';
 import { ValueDiff } from '#ui/data/parts/ValueDiff.tsx';
@@ -43,7 +44,7 @@ export function KeyHistory({ of: key }: { readonly of: Bytes }): JSX.Element {
                     className="link-button"
                     aria-label={words.history.backLabel(change.modRevision)}
                     onClick={() => {
-                      run(etcdctl('put', '--', shellWord(key), shellWord(change.value)));
+                      run(putLine(etcdctl, key, change.value));
                     }}
                   >
                     {words.history.back}

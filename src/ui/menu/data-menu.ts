@@ -7,18 +7,22 @@ import { quoteWord } from '#kernel/text/shell-quote.ts';
 import type { Catalogue } from '#words/english.ts';
 import { say, why, type MenuEntry, type MenuGroups } from '#ui/menu/menu-entry.ts';
 
+/** Returns the key in a log entry's label, unless it is shortened, is not UTF-8, or has an ambiguous `=`. */
+export function keyOfLabel(label: string): string | undefined {
+  const [, deleted, put] = /^del ([^\s…\ufffd]+)$|^([^\s=…\ufffd]+)=[^=]*$/.exec(label) ?? [];
+  return deleted ?? put;
+}
+
 export function entryGroups(target: Extract<Selection, { readonly type: 'entry' }>, frame: Frame, words: Catalogue): MenuGroups {
   const view = frame.members.find(({ name }) => name === target.member);
   const label = view?.log.cells.find(({ index }) => index === target.index)?.label ?? '';
-  const key = /^(?:del )?([^\s=]+)(?:=|$)/.exec(label)?.[1];
-  return [[why(target, words)], ...(key === undefined || /^(txn|compact)/.test(label) ? [] : [keyEntries(key, view, words)])];
+  const key = keyOfLabel(label);
+  return [[why(target, words)], ...(key === undefined ? [] : [keyEntries(key, view, words)])];
 }
 
 export function keyEntries(key: string, member: MemberView | undefined, words: Catalogue): readonly MenuEntry[] {
   const { entries } = words.controls;
   const at = member === undefined || member.number === 1 ? 'etcdctl' : `etcdctl --endpoints=${endpointOf(member.clientUrl)}`;
-  return [
-    say('get', `${entries.getKey}: ${key}`, `${at} get ${quoteWord(key)}`),
-    say('del', `${entries.deleteKey}: ${key}`, `${at} del ${quoteWord(key)}`),
-  ];
+  const word = `${key.startsWith('-') ? '-- ' : ''}${quoteWord(key)}`;
+  return [say('get', `${entries.getKey}: ${key}`, `${at} get ${word}`), say('del', `${entries.deleteKey}: ${key}`, `${at} del ${word}`)];
 }

@@ -1,6 +1,9 @@
 /** Bytes as people read them: text where they are text, hex otherwise, JSON laid out. */
 
-import { fromUtf8, type Bytes } from '#kernel/bytes.ts';
+import { equalBytes, fromLatin1, textOfBytes, type Bytes } from '#kernel/bytes.ts';
+import { hexEscapes } from '#kernel/text/byte-escapes.ts';
+import { inSingleQuotes } from '#kernel/text/shell-quote.ts';
+import { prefixEnd } from '#view/data/data.ts';
 
 function isControl(text: string): boolean {
   for (let i = 0; i < text.length; i++) {
@@ -12,8 +15,8 @@ function isControl(text: string): boolean {
 
 /** The text of bytes that are one; undefined if they are not UTF-8, or hold control characters. */
 export function textOf(bytes: Bytes): string | undefined {
-  const text = fromUtf8(bytes);
-  return text.includes('\ufffd') || isControl(text) ? undefined : text;
+  const text = textOfBytes(bytes);
+  return /\p{Cs}/u.test(text) || isControl(text) ? undefined : text;
 }
 
 /** Text as it is; other bytes as `\xNN`. */
@@ -73,20 +76,19 @@ export function prettyJson(bytes: Bytes): string | undefined {
 }
 
 /** Bytes as a key that objects and maps can hold; not for showing. */
-export const byteId = (bytes: Bytes): string => String.fromCharCode(...bytes.subarray(0, 4096));
+export const byteId = (bytes: Bytes): string => fromLatin1(bytes, 0, bytes.length);
 
-/** A word of a shell line for bytes: quoted where it has to be, `$'\xNN'` where they are no text. */
+/** Raw bytes, and characters that are invisible or easily lost when a command is copied. */
+const HIDDEN = /(?![ \n\t])[\p{Cc}\p{Cf}\p{Cs}\p{Z}]/u;
+
+/** Quotes bytes as one shell word. A shell cannot pass a NUL in an argument; `key-commands.ts` handles that case. */
 export function shellWord(bytes: Bytes): string {
-  const text = textOf(bytes);
-  if (text === undefined)
-    return `$'${Array.from(bytes, (b) => (b >= 0x20 && b < 0x7f && b !== 0x27 && b !== 0x5c ? String.fromCharCode(b) : `\\x${b.toString(16).padStart(2, '0')}`)).join('')}'`;
-  if (text === '') return "''";
-  return /^[A-Za-z0-9_./:@%+=,-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+  const text = textOfBytes(bytes);
+  if (HIDDEN.test(text)) return `$'${text.replace(/[^ -~]+|['\\]/g, hexEscapes)}'`;
+  return /^[A-Za-z0-9_./:@%+=,-]+$/.test(text) ? text : inSingleQuotes(text);
 }
 
 /** Whether a range is all keys that begin with `key`. */
 export function isPrefix(key: Bytes, rangeEnd: Bytes): boolean {
-  const last = key[key.length - 1];
-  if (last === undefined || last === 0xff || rangeEnd.length !== key.length) return false;
-  return rangeEnd.every((b, i) => b === (i === key.length - 1 ? last + 1 : key[i]));
+  return key.length > 0 && equalBytes(rangeEnd, prefixEnd(key));
 }

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '#kernel/bytes.ts';
-import { hexDump, isPrefix, prettyJson, shellWord, showBytes, showLine, textOf } from '#view/data/byte-text.ts';
+import { byteId, hexDump, isPrefix, prettyJson, shellWord, showBytes, showLine, textOf } from '#view/data/byte-text.ts';
 import { prefixEnd } from '#view/data/data.ts';
 import { listRows, treeRows } from '#view/data/key-tree.ts';
 import { gatewayLine, needsGateway, parseGatewayTxn, txnJson } from '#view/data/txn-json.ts';
@@ -31,8 +31,21 @@ describe('bytes', () => {
     expect(shellWord(Uint8Array.of(0xff, 0x27, 0x61))).toBe("$'\\xff\\x27a'");
   });
 
+  it('count as text when they contain a real U+FFFD', () => {
+    expect(textOf(utf8('a\ufffd'))).toBe('a\ufffd');
+  });
+
+  it('show invisible characters in a command', () => {
+    expect(shellWord(utf8('\ufeffa'))).toBe(String.raw`$'\xef\xbb\xbfa'`);
+  });
+
+  it('have different IDs when they differ only after a long prefix', () => {
+    expect(byteId(utf8(`${'k'.repeat(5000)}a`))).not.toBe(byteId(utf8(`${'k'.repeat(5000)}b`)));
+  });
+
   it('of a range tell a prefix from another interval', () => {
     expect(isPrefix(utf8('ab'), prefixEnd(utf8('ab')))).toBe(true);
+    expect(isPrefix(Uint8Array.of(0x61, 0xff), utf8('b'))).toBe(true);
     expect(isPrefix(utf8('ab'), utf8('ad'))).toBe(false);
     expect(prefixEnd(Uint8Array.of(0x61, 0xff))).toEqual(utf8('b'));
     expect(prefixEnd(Uint8Array.of(0xff))).toEqual(Uint8Array.of(0));

@@ -3,6 +3,8 @@
  * it.
  */
 
+import { goQuote } from '#kernel/text/go-quote.ts';
+
 export const TXN_TARGETS = ['value', 'version', 'create', 'mod', 'lease'] as const;
 export type TxnTarget = (typeof TXN_TARGETS)[number];
 export const TXN_RELATIONS = ['=', '!=', '>', '<'] as const;
@@ -34,19 +36,17 @@ export interface Txn {
   readonly failure: readonly TxnOp[];
 }
 
-/** In Go's quotes, as etcdctl's scanner takes them. A line has no room for a line break. */
-const quoted = (text: string): string =>
-  `"${text
-    .replaceAll(/[\r\n]+/g, ' ')
-    .replaceAll('\\', '\\\\')
-    .replaceAll('"', '\\"')}"`;
-const word = (text: string): string => (/^[A-Za-z0-9_./:@%+=,][A-Za-z0-9_./:@%+=,-]*$/.test(text) ? text : quoted(text));
+const word = (text: string): string => (/^[A-Za-z0-9_./:@%+=,][A-Za-z0-9_./:@%+=,-]*$/.test(text) ? text : goQuote(text));
 
-const compareLine = ({ target, key, relation, operand }: TxnCompare): string => `${target}(${quoted(key)}) ${relation} ${quoted(operand)}`;
+const compareLine = ({ target, key, relation, operand }: TxnCompare): string =>
+  `${target}(${goQuote(key)}) ${relation} ${goQuote(operand)}`;
 
 function opLine({ type, key, value, prefix }: SimpleOp): string {
   const flags = type !== 'put' && prefix ? ['--prefix'] : [];
-  return [type, ...flags, word(key), ...(type === 'put' ? [word(value)] : [])].join(' ');
+  const operands = type === 'put' ? [key, value] : [key];
+  // Quotes do not stop etcdctl from parsing a word as a flag.
+  const separator = operands.some((operand) => operand.startsWith('-')) ? ['--'] : [];
+  return [type, ...flags, ...separator, ...operands.map(word)].join(' ');
 }
 
 const opLines = (ops: readonly TxnOp[]): readonly string[] => ops.flatMap((op) => (op.type === 'txn' ? [] : [opLine(op)]));

@@ -1,7 +1,7 @@
 /** Puts a key: new or known, with no lease, a known lease or one that is granted for it. */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
-import { shellWord } from '#view/data/byte-text.ts';
+import { putLine } from '#view/data/key-commands.ts';
 import type { DataView } from '#view/data/data-view.ts';
 import { utf8, type Bytes } from '#kernel/bytes.ts';
 import { ChoiceField, TextField } from '#ui/data/parts/TextField.tsx';
@@ -29,15 +29,7 @@ export function PutForm({ view, known, lease: firstLease = known?.lease ?? '', o
   const [lease, setLease] = useState(firstLease);
   const [ttl, setTtl] = useState('60');
   const leases = useData(member === undefined ? undefined : { type: 'leases', member: member.name })?.leases ?? [];
-  const word = known === undefined ? shellWord(utf8(key)) : shellWord(known.key);
-  const dashed = word.startsWith('-') || value.startsWith('-') ? ['--'] : [];
-  const put = etcdctl(
-    'put',
-    ...(lease === '' ? [] : [lease === NEW ? '--lease=$ID' : `--lease=${lease}`]),
-    ...dashed,
-    word,
-    shellWord(utf8(value)),
-  );
+  const put = putLine(etcdctl, known?.key ?? utf8(key), utf8(value), lease === NEW ? '$ID' : lease);
   // A lease and its key in one line, as a script would do it.
   const line = lease === NEW ? `ID=$(${etcdctl('lease', 'grant', ttl)} | cut -d' ' -f2) && ${put}` : put;
   const submit = (event: SubmitEvent): void => {

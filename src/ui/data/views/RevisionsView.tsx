@@ -1,7 +1,7 @@
 /** The whole store at any revision, what that revision changed, and the part that compaction removed. */
 
 import { useMemo, useState, type JSX } from 'react';
-import { showBytes, showLine } from '#view/data/byte-text.ts';
+import { byteId, showBytes, showLine } from '#view/data/byte-text.ts';
 import type { StoredChange } from '#view/data/data.ts';
 import { revisionTrack, type RevisionMark } from '#viz/data/revision-track.ts';
 import { RevisionTrackDrawing } from '#viz/data/RevisionTrackDrawing.tsx';
@@ -153,7 +153,7 @@ export function RevisionsView(): JSX.Element {
               <TableHead columns={[words.keys.key, words.keys.value, words.keys.modified]} />
               <tbody>
                 {store.keys.map((kv) => (
-                  <tr key={showBytes(kv.key)} className={kv.modRevision === revision ? 'row-now' : undefined}>
+                  <tr key={byteId(kv.key)} className={kv.modRevision === revision ? 'row-now' : undefined}>
                     <th scope="row" className="mono">
                       {kv.modRevision === revision && <span aria-hidden="true">• </span>}
                       {showBytes(kv.key)}

@@ -12,6 +12,11 @@ import { useData, useDataMember, useDataWords, useFlags, useLines } from '#ui/da
 import { useView } from '#ui/hooks/playground-context.ts';
 
 const word = (text: string): string => shellWord(utf8(text));
+/** Quotes positional arguments, with `--` before them if one would be read as a flag. */
+const operands = (...texts: readonly string[]): readonly string[] => [
+  ...(texts.some((text) => text.startsWith('-')) ? ['--'] : []),
+  ...texts.map(word),
+];
 
 /** A view's lines, as a user where authentication asks for one. */
 function useAuthLines(as: string): { readonly run: (...words: readonly string[]) => void } {
@@ -32,7 +37,7 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
   const [prefix, setPrefix] = useState(true);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    run('role', 'grant-permission', word(role.name), ...(prefix ? ['--prefix=true'] : []), kind, word(key));
+    run('role', 'grant-permission', ...(prefix ? ['--prefix=true'] : []), ...operands(role.name, kind, key));
   };
   return (
     <li className="member-row" aria-label={role.name}>
@@ -44,7 +49,7 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
             className="link-button"
             aria-label={words.users.removeRole(role.name)}
             onClick={() => {
-              run('role', 'delete', word(role.name));
+              run('role', 'delete', ...operands(role.name));
             }}
           >
             {words.keys.remove}
@@ -102,7 +107,7 @@ function Users({ auth, as }: { readonly auth: AuthAnswer; readonly as: string })
                   className="link-button"
                   aria-label={words.users.removeUser(user.name)}
                   onClick={() => {
-                    run('user', 'delete', word(user.name));
+                    run('user', 'delete', ...operands(user.name));
                   }}
                 >
                   {words.keys.remove}
@@ -121,7 +126,7 @@ function Users({ auth, as }: { readonly auth: AuthAnswer; readonly as: string })
                       type="button"
                       className="button"
                       onClick={() => {
-                        run('user', 'grant-role', word(user.name), word(each));
+                        run('user', 'grant-role', ...operands(user.name, each));
                       }}
                     >
                       + {each}
@@ -138,7 +143,7 @@ function Users({ auth, as }: { readonly auth: AuthAnswer; readonly as: string })
           aria-label={words.users.addUser}
           onSubmit={(event) => {
             event.preventDefault();
-            run('user', 'add', word(`${name}:${password}`));
+            run('user', 'add', ...operands(`${name}:${password}`));
             setName('');
             setPassword('');
           }}
@@ -163,7 +168,7 @@ function Users({ auth, as }: { readonly auth: AuthAnswer; readonly as: string })
           aria-label={words.users.addRole}
           onSubmit={(event) => {
             event.preventDefault();
-            run('role', 'add', word(role));
+            run('role', 'add', ...operands(role));
             setRole('');
           }}
         >

@@ -3,6 +3,7 @@
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { shellWord } from '#view/data/byte-text.ts';
 import { utf8 } from '#kernel/bytes.ts';
+import { encodeUriBytes } from '#kernel/text/byte-escapes.ts';
 import { MemberSelect } from '#ui/data/parts/MemberSelect.tsx';
 import { RunLine } from '#ui/data/parts/RunLine.tsx';
 import { TextField } from '#ui/data/parts/TextField.tsx';
@@ -22,7 +23,7 @@ export function V2View(): JSX.Element {
   const answer = useData(member === undefined ? undefined : { type: 'v2', member: member.name }, 'time');
   const url = (member?.clientUrl ?? '').replace(/\/$/, '');
   const at = (key: string): string =>
-    word(`${url}/v2/keys${key.startsWith('/') ? '' : '/'}${key.split('/').map(encodeURIComponent).join('/')}`);
+    word(`${url}/v2/keys${key.startsWith('/') ? '' : '/'}${key.split('/').map(encodeUriBytes).join('/')}`);
   const line = `curl ${at(path)} -XPUT --data-urlencode ${word(`value=${value}`)}`;
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -89,7 +90,7 @@ export function V2View(): JSX.Element {
                   aria-label={words.v2.removeLabel(node.key)}
                   onClick={() => {
                     run(
-                      `curl -XDELETE ${word(`${url}/v2/keys${node.key.split('/').map(encodeURIComponent).join('/')}${node.dir ? '?recursive=true' : ''}`)}`,
+                      `curl -XDELETE ${word(`${url}/v2/keys${node.key.split('/').map(encodeUriBytes).join('/')}${node.dir ? '?recursive=true' : ''}`)}`,
                     );
                   }}
                 >

@@ -1,9 +1,10 @@
 /** All watchers of the cluster: whose, on what, how far, and what each was told; and a form for another one. */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
-import { shellWord, showBytes } from '#view/data/byte-text.ts';
+import { byteId, showBytes } from '#view/data/byte-text.ts';
 import { utf8 } from '#kernel/bytes.ts';
 import type { WatcherView } from '#view/data/data.ts';
+import { watchLine } from '#view/data/key-commands.ts';
 import { Fold } from '#ui/data/parts/Fold.tsx';
 import { MemberSelect } from '#ui/data/parts/MemberSelect.tsx';
 import { rangeText } from '#ui/data/parts/range-text.ts';
@@ -27,7 +28,7 @@ function Told({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
   return (
     <ol className="changes" aria-label={words.watchers.events}>
       {told.map((change) => (
-        <li key={`${change.modRevision} ${showBytes(change.key)}`}>
+        <li key={`${change.modRevision} ${byteId(change.key)}`}>
           <span className="mono quiet">{change.modRevision}</span>
           <span className={`change-kind ${change.tombstone ? 'change-delete' : 'change-put'}`}>
             {change.tombstone ? '− DELETE' : '+ PUT'}
@@ -115,14 +116,11 @@ function WatchForm(): JSX.Element {
   const [prefix, setPrefix] = useState(true);
   const [from, setFrom] = useState('');
   const [prevKv, setPrevKv] = useState(true);
-  const line = etcdctl(
-    'watch',
+  const line = watchLine(etcdctl, utf8(key), [
     ...(prefix ? ['--prefix'] : []),
     ...(prevKv ? ['--prev-kv'] : []),
     ...(/^[1-9]\d*$/.test(from) ? [`--rev=${from}`] : []),
-    ...(key.startsWith('-') ? ['--'] : []),
-    shellWord(utf8(key)),
-  );
+  ]);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     openInTerminal(line);
