@@ -1,6 +1,6 @@
 /**
  * A line of etcdctl, run against a real cluster by the playground's own etcdctl: its calls go through the gateway of
- * the endpoints that were given. It has no shell, files or input.
+ * the endpoints that were given. It has no shell or files; its only input is a here-document.
  */
 
 import { Code } from '#api/errors.ts';
@@ -9,7 +9,7 @@ import { etcdctl } from '#ctl/etcdctl-program.ts';
 import { lex } from '#ctl/text/lexer.ts';
 import type { CallEvent, ProgramEffect, ProgramEvent, ProgramStep } from '#ctl/program.ts';
 import { simTime } from '#kernel/brand.ts';
-import { fromUtf8, type Bytes } from '#kernel/bytes.ts';
+import { bytesOfText, fromUtf8, type Bytes } from '#kernel/bytes.ts';
 import { DEFAULT_PROFILE } from '#kernel/profile.ts';
 import type { LineAnswer, LineQuery } from '#view/attached.ts';
 import { fromJson, gatewayPathOf, toJson } from '#real/call.ts';
@@ -19,6 +19,7 @@ import type { RealClusterReader } from '#real/real-cluster.ts';
 /** Characters: a page shows no more. */
 const OUTPUT_MAX = 16 * 1024 * 1024;
 const FAILED = 1;
+const HERE_DOCUMENT = /^([^\n]*) <<'EOF'\n(.*\n)EOF$/s;
 
 const failure = (text: string): LineAnswer => ({ printed: [{ stderr: true, text: `${text}\n` }], code: FAILED, changes: false });
 
@@ -27,17 +28,16 @@ const failure = (text: string): LineAnswer => ({ printed: [{ stderr: true, text:
  * that does.
  */
 export function runLine(reader: RealClusterReader, { line, agreed }: LineQuery): Promise<LineAnswer> {
-  const read = lex(line);
+  const [, command = line, input = ''] = HERE_DOCUMENT.exec(line) ?? [];
+  const read = lex(command);
   if (read.type === 'error') return Promise.resolve(failure(`etcd-playground: ${read.message}`));
   const words = read.tokens.flatMap((token) => (token.type === 'word' ? [token.text] : []));
   if (words.length < read.tokens.length || words[0] !== 'etcdctl')
     return Promise.resolve(failure('etcd-playground: a real cluster is sent single commands of etcdctl'));
-  // Words are strings, so such a byte would be encoded as UTF-8 and the request would name a different key.
-  if (line.includes("$'") && /\\x[89a-f][0-9a-f]/i.test(line))
-    return Promise.resolve(
-      failure('etcd-playground: bytes from \\x80 up cannot be sent from the page. Run this command in your own shell.'),
-    );
-  return new LineRun(reader, agreed).run(words);
+  // Bash would cut the word at the NUL and name a different key.
+  if (words.some((word) => word.includes('\0')))
+    return Promise.resolve(failure('etcd-playground: an argument cannot contain a NUL byte. Use etcdctl txn, which accepts "\\x00".'));
+  return new LineRun(reader, agreed).run(words, bytesOfText(input));
 }
 
 /** One command while it runs. Mutable. */
@@ -58,11 +58,12 @@ class LineRun {
     this.#agreed = agreed;
   }
 
-  run(argv: readonly string[]): Promise<LineAnswer> {
+  run(argv: readonly string[], input: Bytes): Promise<LineAnswer> {
     return new Promise((resolve) => {
       this.#end = resolve;
       const start = { argv, env: {}, now: simTime(0), epochMillis: Date.now(), columns: 0, profile: DEFAULT_PROFILE };
       this.#take(etcdctl.start(start));
+      if (input.length > 0) this.#step({ type: 'stdin', data: input });
       this.#step({ type: 'stdin-end' });
     });
   }

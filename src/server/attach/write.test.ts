@@ -67,8 +67,8 @@ describe('--write', () => {
     ['play kill leader', 'single commands of etcdctl'],
     ['etcdctl get a | sh', 'single commands of etcdctl'],
     ["etcdctl get 'a", "missing closing '"],
-    ["etcdctl del $'a\\xff'", 'Run this command in your own shell'],
-    ["etcdctl put a $'\\xC3\\xbf\\x00'", 'Run this command in your own shell'],
+    ["etcdctl del $'a\\x00b'", 'an argument cannot contain a NUL byte'],
+    ['etcdctl txn <<EOF\n\ndel $key\n\n\nEOF', 'single commands of etcdctl'],
     ['etcdctl snapshot save /tmp/x', 'use etcdctl in a terminal'],
     ['etcdctl --endpoints=127.0.0.1:36999 get a', '127.0.0.1:36999 is none of the addresses that were given'],
   ])('takes no more than commands for the cluster that was given: %s', async (line, message) => {
