@@ -4,7 +4,7 @@
  */
 
 import { parseScenarioLine } from '#ctl/scenario-line.ts';
-import { parseShell } from '#ctl/shell/parse.ts';
+import { lastLineOfCommand } from '#ctl/shell/parse.ts';
 import type { LessonProblem } from '#lesson/lesson.ts';
 import type { LessonText } from '#view/lesson.ts';
 
@@ -124,10 +124,6 @@ function endOfCommand(lines: readonly string[], first: number): number | LessonP
   const parsed = parseScenarioLine(lines[first] ?? '');
   if (parsed.type === 'error') return problem(first + 1, parsed.message);
   if (parsed.body.type !== 'command' || !parsed.body.open) return first;
-  let whole = parsed.body.line;
-  for (let at = first + 1; at < lines.length; at++) {
-    whole += `\n${lines[at] ?? ''}`;
-    if (parseShell(whole).type !== 'incomplete') return at;
-  }
-  return problem(first + 1, 'more lines must follow: something is not closed');
+  const last = lastLineOfCommand(parsed.body.line, lines, first);
+  return typeof last === 'string' ? problem(first + 1, last) : last;
 }

@@ -36,6 +36,36 @@ export function parseShell(source: string): ParsedShell {
     : { type: 'incomplete', message: `no ${open} ends the here-document`, column: source.length + 1 };
 }
 
+/** Characters parsed while looking for the end of one command. Each attempt starts over, so this bounds the time. */
+const REPARSED_MAX = 64 * 1024 * 1024;
+
+/** Returns text that a line must contain to close the construct that `message` reports as open. */
+function closerOf(message: string): string {
+  if (message === 'unterminated single quote') return "'";
+  if (message === 'unterminated double quote') return '"';
+  const [, delimiter, keyword] = /^no (.+) ends the here-document$|^expected '(\w+)' to close/.exec(message) ?? [];
+  return delimiter ?? keyword ?? '';
+}
+
+/**
+ * Returns the index of the line that completes a command, or an error message.
+ * @param start the text of the command on line `first`
+ */
+export function lastLineOfCommand(start: string, lines: readonly string[], first: number): number | string {
+  let [source, closer, parsedLength] = [start, '', 0];
+  for (let at = first; at < lines.length; at++) {
+    const line = lines[at] ?? '';
+    if (at > first) source += `\n${line}`;
+    if (!line.includes(closer)) continue;
+    const parsed = parseShell(source);
+    if (parsed.type !== 'incomplete') return at;
+    closer = closerOf(parsed.message);
+    parsedLength += source.length;
+    if (parsedLength > REPARSED_MAX) return `the command is still open after ${at - first + 1} lines: ${parsed.message}`;
+  }
+  return 'more lines must follow: something is not closed';
+}
+
 /** The lines before the command in which an error lies: bash runs them before it reads further. */
 export function linesBefore(source: string, column: number): string {
   if (source.length > SCRIPT_LENGTH_MAX) return '';

@@ -18,7 +18,7 @@ import { isWaitingForCondition, type ScenarioProgress } from '#sim/scenario/prog
 import { ShellSession, type Run } from '#sim/shell/session.ts';
 import { playBefore, playNext, type Steps, type Supply } from '#sim/hosts/demands.ts';
 import { parsePlay } from '#ctl/play/play-command.ts';
-import { parseShell } from '#ctl/shell/parse.ts';
+import { lastLineOfCommand, parseShell } from '#ctl/shell/parse.ts';
 import { playWords } from '#ctl/shell/play-words.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import type { WorldListener } from '#sim/state/world-core.ts';
@@ -296,15 +296,12 @@ class Scenario {
   }
 
   *#command(text: string, body: CommandBody): Steps<string | undefined> {
-    let line = body.line;
-    let shown = text.trim();
-    for (let open = body.open; open;) {
-      const next = this.#lines[++this.#at];
-      if (next === undefined) return 'more lines must follow: something is not closed';
-      line += `\n${next}`;
-      shown += `\n${next}`;
-      open = parseShell(line).type === 'incomplete';
-    }
+    const last = body.open ? lastLineOfCommand(body.line, this.#lines, this.#at) : this.#at;
+    if (typeof last === 'string') return last;
+    const continued = this.#lines.slice(this.#at + 1, last + 1);
+    this.#at = last;
+    const line = [body.line, ...continued].join('\n');
+    const shown = [text.trim(), ...continued].join('\n');
     this.#setup.print(`$ ${shown}\n`);
     const input = this.#takeInput();
     // Whatever is not `play new` and nothing else runs in a world.
