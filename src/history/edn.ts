@@ -5,22 +5,31 @@ import { isRecord } from '#kernel/plain.ts';
 import { parseEDNString } from 'edn-data/dist/parse.js';
 
 import { eventOf, type HistoryEvent, type ReadEvents } from '#history/event.ts';
-import { isList, withLongNumbers, type Plain } from '#history/value.ts';
+import { isList, textOf, withLongNumbers, type Plain } from '#history/value.ts';
 
-const OPTIONS = { mapAs: 'object', keywordAs: 'string', listAs: 'array', setAs: 'array', symbolAs: 'string', charAs: 'string' } as const;
+const OPTIONS = { mapAs: 'map', keywordAs: 'string', listAs: 'array', setAs: 'array', symbolAs: 'string', charAs: 'string' } as const;
+
+/** The result of parsing with these options. `#inst` gives a date, and other tags give `{ tag, val }`. */
+type Edn = Exclude<Plain, object> | { toJSON(): string } | readonly Edn[] | Map<Edn, Edn> | { readonly tag: string; readonly val: Edn };
+
+/** The parser takes quadratic time in the length of a symbol or a number. */
+const WORD_MAX = 4096;
+const STRING_OR_WORD = /"[^"\\]*(?:\\.[^"\\]*)*"?|[^ \t\n,"[\]{}()]+/gs;
 
 /** Reads one value. @throws where the text is none */
 function parse(text: string): Plain {
+  if (text.length > WORD_MAX && text.match(STRING_OR_WORD)?.some((word) => word.length > WORD_MAX && !word.startsWith('"')))
+    throw new SyntaxError(`a word is longer than ${WORD_MAX} characters`);
   const long = withLongNumbers(text, (digits) => `${digits}N`);
-  return untagged(parseEDNString(long, OPTIONS) as Plain); // the options leave plain values
+  return untagged(parseEDNString(long, OPTIONS) as Edn); // follows from the options
 }
 
-/** A record such as `#jepsen.history.Op{…}` is its map, and any other value with a tag what stands behind it. */
-function untagged(plain: Plain): Plain {
-  if (typeof plain !== 'object' || plain === null) return plain;
-  if (isList(plain)) return plain.map(untagged);
-  if ('tag' in plain && 'val' in plain) return untagged(plain['val']);
-  return Object.fromEntries(Object.entries(plain).map(([name, value]) => [name, untagged(value)]));
+/** Drops tags: a record such as `#jepsen.history.Op{…}` becomes its map. */
+function untagged(edn: Edn): Plain {
+  if (typeof edn !== 'object' || edn === null) return edn;
+  if (edn instanceof Map) return Object.fromEntries([...edn].map(([key, value]) => [textOf(untagged(key)) ?? 'nil', untagged(value)]));
+  if ('toJSON' in edn) return edn.toJSON();
+  return 'tag' in edn ? untagged(edn.val) : edn.map(untagged);
 }
 
 /** Braces, and what may hold one that is none: texts, characters and comments. */

@@ -3,7 +3,7 @@
  * (`fail`), or nobody knows how (`info`).
  */
 
-import { textOf, type Plain } from '#history/value.ts';
+import { isDeeperThan, textOf, type Plain } from '#history/value.ts';
 
 export interface HistoryEvent {
   readonly line: number;
@@ -25,10 +25,12 @@ export type ReadEvents =
   | { readonly type: 'error'; readonly line: number; readonly message: string };
 
 const TYPES: ReadonlySet<string> = new Set(['invoke', 'ok', 'fail', 'info']);
+const DEPTH_MAX = 64;
 
 /** An event out of a map of EDN or JSON; a text says what is wrong with it. */
 export function eventOf(map: { readonly [name: string]: Plain }, line: number): HistoryEvent | string {
   const { process, type, f, key, value, time, error } = map;
+  if (isDeeperThan([process, type, f, key, value, time], DEPTH_MAX)) return `a value is nested more than ${DEPTH_MAX} levels deep`;
   const kind = textOf(type)?.replace(/^:/, '');
   if (kind === undefined || !TYPES.has(kind)) return `type is ${textOf(type) ?? 'missing'}: there are invoke, ok, fail and info`;
   if (process === undefined || process === null) return 'process is missing';

@@ -225,3 +225,40 @@ describe('a stale read is found', () => {
     expect(judge(log)).toContain('process 1: read → 1, line 305 to 306');
   });
 });
+
+describe('values are compared exactly', () => {
+  const writeThenRead = (written: string, read: string): string | readonly string[] =>
+    judge(edn('', `invoke 0 write ${written}`, `ok 0 write ${written}`, 'invoke 1 read', `ok 1 read ${read}`), { initial: [undefined] });
+
+  it.each([
+    ['{:a 1 :b 2}', '{:b 2 :a 1}'],
+    ['{:id 7587869165435862017}', '{:id 7587869165435862017}'],
+  ])('%s equals %s', (written, read) => {
+    expect(writeThenRead(written, read)).toBe('linearizable');
+  });
+
+  it.each([
+    ['7587869165435862017', '7587869165435862018'],
+    ['{:tag "a" :val 1}', '{:tag "b" :val 1}'],
+    ['{{:k 1} 1}', '{{:k 2} 1}'],
+    ['{:__proto__ 1}', '{:__proto__ 2}'],
+    ['#inst "2024-01-01"', '#inst "2025-01-01"'],
+  ])('%s differs from %s', (written, read) => {
+    expect(writeThenRead(written, read)).toBeInstanceOf(Array);
+  });
+
+  it('accepts a compound key with a 64-bit integer', () => {
+    expect(judge(edn(', :key [7587869165435862017]', 'invoke 0 write 1', 'ok 0 write 1'))).toBe('linearizable');
+  });
+});
+
+describe('extreme input gives an error', () => {
+  it('for a deeply nested value', () => {
+    const value = `${'['.repeat(50_000)}${']'.repeat(50_000)}`;
+    expect(judge(`{"type":"invoke","process":0,"f":"write","value":${value}}`)).toBe('line 1: a value is nested more than 64 levels deep');
+  });
+
+  it('for a very long symbol', () => {
+    expect(judge(edn('', `invoke 0 write ${'a'.repeat(5000)}`))).toBe('line 1: no EDN');
+  });
+});

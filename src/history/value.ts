@@ -7,12 +7,23 @@ export type Plain = null | undefined | boolean | number | bigint | string | read
 export type Value = string | undefined;
 
 const LIST = 'list';
-const withoutBigInts = (_: string, inner: unknown): unknown => (typeof inner === 'bigint' ? String(inner) : inner);
+
+/** Writes JSON with every digit of large integers, and with sorted keys, so that equal maps have equal texts. */
+function canonicalJson(plain: Plain): string {
+  if (typeof plain === 'bigint') return String(plain);
+  if (typeof plain !== 'object' || plain === null) return JSON.stringify(plain ?? null);
+  if (isList(plain)) return `[${plain.map(canonicalJson).join(',')}]`;
+  const names = Object.keys(plain).toSorted();
+  return `{${names.map((name) => `${JSON.stringify(name)}:${canonicalJson(plain[name])}`).join(',')}}`;
+}
+
+/** Checks the nesting depth, which the recursive functions here rely on. */
+export const isDeeperThan = (plain: Plain, depth: number): boolean =>
+  typeof plain === 'object' && plain !== null && (depth === 0 || Object.values(plain).some((inner) => isDeeperThan(inner, depth - 1)));
 
 export function valueOf(plain: Plain): Value {
   if (plain === null || plain === undefined) return undefined;
-  if (typeof plain === 'bigint') return String(plain);
-  return isList(plain) ? `${LIST}${plain.map((one) => ` ${valueOf(one) ?? 'nil'}`).join('')}` : JSON.stringify(plain, withoutBigInts);
+  return isList(plain) ? `${LIST}${plain.map((one) => ` ${valueOf(one) ?? 'nil'}`).join('')}` : canonicalJson(plain);
 }
 
 /** A value that nobody knows, until it is seen. No other value is written so. */
@@ -22,10 +33,10 @@ export const isList = (plain: Plain): plain is readonly Plain[] => Array.isArray
 
 /** A name, a number or a time as it is written; undefined: there is none. */
 export const textOf = (plain: Plain): string | undefined =>
-  plain === null || plain === undefined ? undefined : typeof plain === 'object' ? JSON.stringify(plain) : String(plain);
+  plain === null || plain === undefined ? undefined : typeof plain === 'object' ? canonicalJson(plain) : String(plain);
 
 /** A number with so many digits may be rounded to another one when it is read. */
-const LONG_NUMBER = /"(?:\\.|[^"\\])*"|(?<![\w.+-])-?\d{16,}(?![\w.])/g;
+const LONG_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"?|(?<![\w.+-])-?\d{16,}(?![\w.])/g;
 
 /** Writes long numbers so that they are read digit by digit. */
 export const withLongNumbers = (text: string, write: (digits: string) => string): string =>
