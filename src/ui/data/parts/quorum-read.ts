@@ -18,13 +18,14 @@ function bytesOf(value: unknown): Bytes {
   return read.type === 'ok' ? read.bytes : new Uint8Array(0);
 }
 
-/** JSON's numbers lose the last digits of a lease's id: shown is what they keep, in hex. */
-const leaseOf = (value: unknown): string => (typeof value === 'number' && value !== 0 ? BigInt(value).toString(16) : '');
+/** etcdctl prints 64-bit lease IDs as numbers, which `JSON.parse` would round. */
+const quoteLeaseIds = (json: string): string => json.replaceAll(/"lease":(-?\d+)/g, '"lease":"$1"');
+const leaseOf = (value: unknown): string => (typeof value === 'string' && value !== '0' ? BigInt(value).toString(16) : '');
 
 /** Undefined if it is not such an answer. */
 export function parseQuorumRead(output: string): QuorumRead | undefined {
   try {
-    const answer = fieldsOf(JSON.parse(output));
+    const answer = fieldsOf(JSON.parse(quoteLeaseIds(output)));
     const kvs: readonly unknown[] = Array.isArray(answer['kvs']) ? answer['kvs'] : [];
     return {
       revision: number(fieldsOf(answer['header'])['revision']),
