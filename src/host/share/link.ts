@@ -119,6 +119,7 @@ function readFile(json: unknown): GivenRunResult {
   if (json[TRACE_MARK] !== undefined) return readTraceFile(json);
   const { [FILE_MARK]: form, head: stood, view, options, bookmarks, state, ...spec } = json;
   if (form === undefined) return failed(`not a run: "${FILE_MARK}" is missing`);
+  if (typeof form === 'object') return failed('must be a number', FILE_MARK);
   if (form !== FILE_FORM) return failed(`form ${JSON.stringify(form)} is not known, this page reads ${FILE_FORM}`, FILE_MARK);
   const checked = checkSpec(spec, options);
   if (checked.type === 'error') return checked;

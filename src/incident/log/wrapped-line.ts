@@ -34,7 +34,7 @@ const first = (entry: Entry, paths: readonly string[]): string | undefined => {
 function lineOf(entry: Entry): string | undefined {
   const { MESSAGE: bytes } = entry;
   if (!Array.isArray(bytes)) return first(entry, TEXTS);
-  return plainText(fromUtf8(Uint8Array.from(bytes, Number)));
+  return plainText(fromUtf8(Uint8Array.from(bytes.filter((byte) => typeof byte === 'number'))));
 }
 
 /** The journal counts microseconds since 1970. */
@@ -89,12 +89,13 @@ export function unwrapped(text: string): string {
   let entry: unknown;
   try {
     entry = JSON.parse(text);
+    // etcd's own line, reformatted with spaces between its parts.
+    if (isRecord(entry) && textAt(entry, 'msg') !== undefined) return JSON.stringify(entry);
   } catch {
+    // Not JSON, or nested too deeply for `JSON.stringify`.
     return text;
   }
   if (!isRecord(entry)) return text;
-  // etcd's own line, written again with room between its parts.
-  if (textAt(entry, 'msg') !== undefined) return JSON.stringify(entry);
   const line = lineOf(entry);
   if (line === undefined) return text;
   const program = textAt(entry, 'SYSLOG_IDENTIFIER') ?? textAt(entry, '_COMM');

@@ -29,6 +29,7 @@ export function readProgressFile(text: string): ReadProgress {
   } catch {
     return wrong('', 'it is progress in the course, but its JSON is damaged or cut short');
   }
+  if (typeof file[MARK] === 'object') return wrong(MARK, 'it must be a number');
   if (file[MARK] !== FORM) return wrong(MARK, `this page reads form ${FORM}, not ${JSON.stringify(file[MARK])}`);
   const { lessons, last } = file;
   if (typeof lessons !== 'object' || lessons === null || Array.isArray(lessons))

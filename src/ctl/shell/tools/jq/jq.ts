@@ -65,7 +65,7 @@ export function* jq<W>(frame: Frame<W>, args: readonly string[], _name: string):
   const { flags, rest } = readOptions('jq', plain, 'rcnsjSeMCRfa', LONG);
   const [first = '.', ...files] = rest;
   const program = flags.has('f') ? (yield* readLines((yield* openInputs(frame, 'jq', [first])).inputs)).join('\n') : first;
-  const withoutComments = program.replace(/("(?:[^"\\]|\\.)*")|(?<=^|\s)#.*/g, '$1');
+  const withoutComments = program.replace(/("(?:[^"\\]|\\.)*"?)|(?<=^|\s)#.*/g, '$1');
   const filter = parseJq(withoutComments);
   if (typeof filter === 'string') {
     yield* complain(frame, `jq: error: ${filter}\njq: 1 compile error\n`);
