@@ -16,9 +16,9 @@ if (!Number.isInteger(rounds) || rounds < 1 || !Number.isInteger(first)) {
   process.exit(2);
 }
 
-const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
+const files = ['src', 'tools']
+  .flatMap((top) => readdirSync(top, { recursive: true, encoding: 'utf8' }).map((name) => `${top}/${name.replaceAll('\\', '/')}`))
   .filter((name) => /\.test\.tsx?$/.test(name))
-  .map((name) => `src/${name.replaceAll('\\', '/')}`)
   .filter((name) => readFileSync(name, 'utf8').includes('fc.assert('));
 
 for (let seed = first; seed < first + rounds; seed++) {

@@ -34,6 +34,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/sim/hosts/etcd-members.test.ts',
   'src/raft/testing/raft-chaos.test.ts',
   'src/lesson/lessons.test.ts',
+  'tools/testing/file-fuzz.test.ts',
   'src/sim/shell/scripts.test.ts',
   'src/etcd/real-etcd.test.ts',
   'src/cli/defects.test.ts',
