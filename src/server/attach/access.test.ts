@@ -80,6 +80,7 @@ describe('the command line', () => {
 
 it.each([
   [{ ca: 'not a certificate', cert: '', key: '' }, 'contains no certificate'],
+  [{ ca: '\n', cert: '', key: '' }, 'contains no certificate'],
   [{ ca: '', cert: 'a certificate', key: '' }, 'must be given together'],
   [{ ca: '', cert: '', key: 'a key' }, 'must be given together'],
 ])('rejects TLS files that Node would ignore: %j', (files, message) => {

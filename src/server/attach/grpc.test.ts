@@ -57,7 +57,7 @@ it.each(['http', 'https'])('closes its socket when an %s handshake times out', a
   const server = createServer();
   const url = `${scheme}://${await listen(server)}`;
   const closed = new Promise((resolve) => server.on('connection', (socket: Socket) => socket.resume().on('close', resolve)));
-  expect(await gatewayAsker()({ ...PUT, url, millis: 1000 })).toMatchObject({ kind: 'silent' });
+  expect(await gatewayAsker()({ ...PUT, url, millis: 2500 })).toMatchObject({ kind: 'silent' });
   await closed;
 });
 

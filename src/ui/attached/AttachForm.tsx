@@ -53,7 +53,8 @@ export function AttachForm({ attach, hasFiles, words }: AttachFormProps): JSX.El
                 onChange={({ target }) => {
                   const [file] = target.files ?? [];
                   if (file === undefined) set({ [name]: '' });
-                  else void file.text().then((text) => set({ [name]: text }));
+                  // An empty file must be rejected as invalid, not taken for a request to connect without TLS.
+                  else void file.text().then((text) => set({ [name]: text === '' ? '\n' : text }));
                 }}
               />
             </label>
