@@ -103,6 +103,28 @@ test('what a program outside puts is in the cluster of the page, and the other w
   }).toPass();
 });
 
+test('a lesson keeps its cluster with another --client-port, and clients get the addresses of the host', async ({ playground, page }) => {
+  const port = await freeClientPort(9);
+  await page.goto(`${await servePage('--client-port', String(port))}&lesson=06-how-many`);
+  const lesson = page.getByRole('region', { name: 'Lesson' });
+  await expect(lesson).toBeVisible({ timeout: 60_000 });
+  await playground.resume();
+  await expect(async () => {
+    const response = await fetch(`http://127.0.0.1:${port}/v3/cluster/member/list`, { method: 'POST', body: '{}' });
+    expect(await response.text()).toContain(`"clientURLs":["http://127.0.0.1:${port + 100}"]`);
+  }).toPass({ timeout: 60_000 });
+  await expect(lesson).toBeVisible();
+});
+
+test('the details of a member show its simulated URL and its URL on the host', async ({ playground, page }) => {
+  const [, second] = await openWithPorts(playground);
+  await playground.openPanel('Details');
+  await page.keyboard.press('2');
+  await page.getByRole('tab', { name: 'Member' }).click();
+  await expect(page.getByRole('definition').filter({ hasText: 'http://127.0.0.1:2479' })).toBeVisible();
+  await expect(page.getByRole('definition').filter({ hasText: `http://127.0.0.1:${second}` })).toBeVisible();
+});
+
 for (const { title, program, isMissing } of ETCDCTL_RELEASES)
   test(`${title} writes to the cluster of the page, is followed there, and reads after the leader is killed`, async ({
     playground,

@@ -2,6 +2,7 @@
 
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { DEFAULT_HOST_PORT } from '#kernel/text/host-ports.ts';
 import { createPlayground } from '#store/playground.ts';
 import { App } from '#ui/App.tsx';
 import { createFrameTicker, reducedMotion } from '#ui/hooks/frame-ticker.ts';
@@ -63,7 +64,7 @@ export function showPlayground(place: HTMLElement): void {
   const conductor = openConductor(engine, signal);
   const parameters = new URLSearchParams(location.search);
   const secret = parameters.get('clients');
-  const clientPort = Number(parameters.get('client-port')) || undefined;
+  const clientPort = secret === null ? undefined : Number(parameters.get('client-port')) || DEFAULT_HOST_PORT;
   const playground = createPlayground({
     clientPort,
     conductor,

@@ -12,7 +12,7 @@ import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { membersToTrim } from '#sim/hosts/log-limit.ts';
 import { leaderName } from '#sim/conditions/answers.ts';
 import { OutsideClients } from '#sim/outside/clients.ts';
-import { placesOf } from '#sim/outside/places.ts';
+import { addressesOf, placesOf } from '#sim/outside/places.ts';
 import { simTime } from '#kernel/brand.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { possibleState } from '#sim/scenario/possible.ts';
@@ -22,6 +22,7 @@ import type { TraceSink } from '#sim/state/trace-log.ts';
 import type { World } from '#sim/world/world.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import type { Backend } from '#server/connection.ts';
+import { withHostAddresses } from '#server/ports/host-addresses.ts';
 import { MemberPorts } from '#server/ports/member-ports.ts';
 import { WallClock } from '#server/wall-clock.ts';
 
@@ -29,6 +30,8 @@ export interface HeadlessSetup {
   /** The scenario file, '' for none. */
   readonly text: string;
   readonly cluster: RunOptionsInput;
+  /** The host port of the first member. Without it, the ports that the members advertise are opened. */
+  readonly hostPort?: number | undefined;
   /** What its terminal shows. */
   readonly print: (text: string) => void;
   readonly trace?: TraceSink;
@@ -85,7 +88,11 @@ export class HeadlessCluster {
   constructor(setup: HeadlessSetup) {
     this.#setup = setup;
     const host = createEtcdHost();
-    this.#ports = new MemberPorts(this.#backend(), (port, error) => {
+    const { hostPort } = setup;
+    const backend = withHostAddresses(this.#backend(), () =>
+      this.#world === undefined || hostPort === undefined ? [] : addressesOf(this.#world, hostPort),
+    );
+    this.#ports = new MemberPorts(backend, (port, error) => {
       this.#portFailure ??= new Error(`port ${port} of 127.0.0.1 cannot be opened: ${error.message}; --client-port takes others`);
       this.stop();
     });
@@ -113,7 +120,7 @@ export class HeadlessCluster {
         );
         this.#instants++;
         this.#warnIfTooLong(world);
-        this.#ports.update(placesOf(world));
+        this.#ports.update(placesOf(world, hostPort));
         if (leaderName(world) !== undefined) this.#events.dispatchEvent(new Event('leader'));
       },
     });
@@ -126,7 +133,7 @@ export class HeadlessCluster {
 
   /** Client URLs of the running members. */
   get endpoints(): readonly string[] {
-    return this.#world === undefined ? [] : placesOf(this.#world).map(({ port }) => `http://127.0.0.1:${port}`);
+    return this.#world === undefined ? [] : placesOf(this.#world, this.#setup.hostPort).map(({ port }) => `http://127.0.0.1:${port}`);
   }
 
   /** Resolves when a member leads and the ports are open; false if one of them could not be. */

@@ -231,9 +231,9 @@ export interface RunControls {
   openFile(name: string, file: Uint8Array, terminal: string, toEnd?: boolean): Promise<OpenFileAnswer>;
   /**
    * Begins a cluster with keys of a real one, and plays it until they are all there.
-   * @param text the scenario that puts them @param clientPort of its first member; undefined: the usual one
+   * @param text the scenario that puts them
    */
-  openCopy(text: string, clientPort?: number): Promise<Unopened | undefined>;
+  openCopy(text: string): Promise<Unopened | undefined>;
   /**
    * Opens a run from the text of a file, or from a link (or its fragment). What is wrong with it is told, and the
    * present run goes on.
@@ -317,7 +317,7 @@ export interface OutsideControls {
   /**
    * Begins anew with nobody connected.
    * @param tell what is for the server
-   * @param clientPort of the first member of clusters that nothing was done in yet; undefined: their own
+   * @param clientPort the host port of the first member (2379 by default); it does not affect the run
    */
   serveOutside(tell: (text: string) => void, clientPort?: number): Promise<void>;
   /** The server said something. */

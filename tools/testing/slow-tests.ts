@@ -49,6 +49,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/etcd/member/checkpoint.test.ts',
   'src/sim/shell/server/tls.test.ts',
   'src/host/lesson/lesson-guide.test.ts',
+  'src/host/lesson/client-port.test.ts',
   'src/etcd/lease/forwarding.test.ts',
   'src/host/why/why.test.ts',
   'src/viz/stage/stage-boxes.test.ts',

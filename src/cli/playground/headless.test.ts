@@ -6,6 +6,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vites
 
 import { runHeadless } from '#cli/playground/headless.ts';
 import { readArguments } from '#server/arguments.ts';
+import { freeClientPort } from '#server/ports/free-ports.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { whyUnreadable } from '#sim/scenario/limits.ts';
@@ -120,6 +121,33 @@ describe('the exit code of a headless cluster', () => {
     expect(await run('--', 'no-such-command')).toBe(127);
     // The search reports EACCES if PATH includes a directory that this user cannot read.
     expect(said).toMatch(/cannot run no-such-command: spawn no-such-command (?:ENOENT|EACCES)/);
+  });
+});
+
+describe('--client-port with a scenario file', () => {
+  /** The last expectation fails, which ends the run at a fixed virtual time, so that its hash is reproducible. */
+  async function hashOf(lines: string, port: number): Promise<string | undefined> {
+    said = '';
+    expect(await run('--client-port', String(port), script('ports.play', `${lines}\necho\nexpect the end\n`))).toBe(1);
+    expect(said).toContain('expected "the end"');
+    return /trace sha256 (\w+)/.exec(said)?.[1];
+  }
+  const listing = (port: number, flags = ''): string =>
+    `play new --seed 7 ${flags}\nplay until leader\netcdctl --endpoints=localhost:${port} member list\nexpect localhost:${port}`;
+
+  it('does not change a run that uses the default addresses', async () => {
+    expect(await hashOf(listing(2379), await freeClientPort(1))).toBe(await hashOf(listing(2379), 0));
+  });
+
+  it('gives the members the ports of the host if the file names them', async () => {
+    const port = await freeClientPort(1);
+    expect(await hashOf(listing(port), port)).toBe(await hashOf(listing(port, `--client-port ${port}`), 0));
+  });
+
+  it('keeps the ports of a file that was saved with overlapping ones', async () => {
+    const port = await freeClientPort(1);
+    const saved = listing(port + 100, `--client-port ${port + 100}`);
+    expect(await hashOf(saved, port)).toBe(await hashOf(saved, 0));
   });
 });
 

@@ -9,11 +9,11 @@ import { onInterruption } from '#cli/playground/interruption.ts';
 import { reportRun } from '#cli/playground/run-report.ts';
 import { FILE_BYTES_MAX } from '#files/problem.ts';
 import { readScript } from '#files/script.ts';
+import { HOST_PORTS_MAX, hostPortsFrom } from '#kernel/text/host-ports.ts';
 import type { HeadlessArguments } from '#server/arguments.ts';
 import { freeClientPort } from '#server/ports/free-ports.ts';
-import { HeadlessCluster } from '#server/headless.ts';
+import { HeadlessCluster, type HeadlessSetup } from '#server/headless.ts';
 
-const PORTS_NEEDED = 9;
 const CTRL_C_MILLIS = 2000;
 
 function readFile(file: string): string | undefined {
@@ -42,16 +42,31 @@ function isWritable(file: string | undefined): boolean {
   }
 }
 
+/**
+ * Applies `--client-port` to the host's ports only. The exception is a scenario that names those ports: its commands
+ * run inside the simulation, so the simulated members must have the same ports.
+ */
+async function choosePorts({ cluster: given }: HeadlessArguments, text: string): Promise<Pick<HeadlessSetup, 'cluster' | 'hostPort'>> {
+  const { clientPort, ...cluster } = given;
+  if (clientPort === undefined) return { cluster };
+  if (clientPort === 0) return { cluster, hostPort: await freeClientPort(HOST_PORTS_MAX) };
+  // A file saved with a different --client-port names its own ports, which may overlap the host's.
+  const saved = Number(/^play new .*--client-port[ =](\d+)/m.exec(text)?.[1] ?? clientPort);
+  const own = saved === clientPort ? [] : hostPortsFrom(saved);
+  const namesHostPorts = hostPortsFrom(clientPort).some((port) => !own.includes(port) && new RegExp(`\\b${port}\\b`).test(text));
+  return { cluster: namesHostPorts ? given : cluster, hostPort: clientPort };
+}
+
 export async function runHeadless(given: HeadlessArguments): Promise<number> {
   const text = given.file === undefined ? '' : readFile(given.file);
   if (text === undefined || ![given.trace, given.save].every(isWritable)) return 1;
-  const clientPort = given.cluster.clientPort === 0 ? await freeClientPort(PORTS_NEEDED) : given.cluster.clientPort;
+  const ports = await choosePorts(given, text);
   const descriptor = given.trace === undefined ? undefined : openSync(given.trace, 'w');
   // What the command beside it prints stands alone on standard output.
   const print = (said: string): void => void (given.command.length > 0 ? process.stderr : process.stdout).write(said);
   const cluster = new HeadlessCluster({
     text,
-    cluster: { ...given.cluster, ...(clientPort === undefined ? {} : { clientPort }) },
+    ...ports,
     print,
     // `play script` prints the recording.
     ...(given.save !== undefined || /\bplay\s+script\b/.test(text) ? { recordedBytesMax: FILE_BYTES_MAX } : {}),

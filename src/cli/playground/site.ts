@@ -5,6 +5,7 @@ import { networkInterfaces } from 'node:os';
 
 import open from 'open';
 
+import { DEFAULT_HOST_PORT, HOST_PORTS_MAX } from '#kernel/text/host-ports.ts';
 import type { SiteArguments } from '#server/arguments.ts';
 import type { AttachQuery } from '#view/attached.ts';
 import { readEndpoints } from '#real/endpoints.ts';
@@ -24,7 +25,6 @@ export interface PageSource {
   readonly port: number;
 }
 
-const MEMBERS_MAX = 9;
 const EXIT_DELAY_MILLIS = 500;
 const LOCAL = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/;
 const EVERYWHERE = new Set(['0.0.0.0', '::']);
@@ -53,6 +53,10 @@ function printPorts(ports: readonly number[]): void {
 function printPortFailure(port: number, error: Error): void {
   console.log(`Port ${port} cannot be opened for clients (${error.message}).`);
   console.log('Start with --client-port 12379 to have others.');
+}
+
+function printRefusedPorts(ports: readonly number[]): void {
+  console.log(`The page asked for ports that do not match --client-port: ${ports.join(', ')}. Open the address printed above.`);
 }
 
 const stopped = (): Promise<void> =>
@@ -93,7 +97,11 @@ function introduction({ attach, write }: SiteArguments, hasClientPorts: boolean)
 
 export async function runSite(given: SiteArguments, { openFiles, loopback, port }: PageSource, version: string): Promise<number> {
   const wanted = given.port ?? port;
-  const connection = new PageConnection({ opened: printPorts, failed: printPortFailure });
+  // A copy of a real cluster keeps off the usual ports: that cluster may have them, and its clients dial them.
+  const wantedClientPort = given.clientPort ?? (given.attach === undefined ? undefined : 0);
+  const clientPort = wantedClientPort === 0 ? await freeClientPort(HOST_PORTS_MAX) : wantedClientPort;
+  const events = { opened: printPorts, failed: printPortFailure, refused: printRefusedPorts };
+  const connection = new PageConnection(events, clientPort ?? DEFAULT_HOST_PORT);
   const readerOf = (query: AttachQuery): RealClusterReader => readerFor(query, given.write);
   const attached = new AttachedAnswers({ secret: connection.secret, readerOf });
   let secret: string | undefined;
@@ -112,9 +120,6 @@ export async function runSite(given: SiteArguments, { openFiles, loopback, port 
   }
   if (wanted !== 0 && site.port !== wanted) console.log(`Port ${wanted} is taken; ${site.port} is the next free one.`);
   const [plain = '', ...others] = addressesOf(given.host, site.port, loopback);
-  // A copy of a real cluster keeps off the usual ports: that cluster may have them, and its clients dial them.
-  const wantedClientPort = given.clientPort ?? (given.attach === undefined ? undefined : 0);
-  const clientPort = wantedClientPort === 0 ? await freeClientPort(MEMBERS_MAX) : wantedClientPort;
   const query = Object.entries({ attached: secret, clients: connection.secret, 'client-port': clientPort })
     .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`))
     .join('&');

@@ -20,7 +20,7 @@ async function served() {
   const post = async (target: string, body: string): Promise<() => string> => {
     const connection = ++connections;
     const line = outsideLine({ do: 'http', call: 1, method: 'POST', target, headers: [], body: utf8(body) });
-    const about = { endpoint: `127.0.0.1:${PORT}`, agent: 'tool/1', address: '127.0.0.1:50000' };
+    const about = { endpoint: '127.0.0.1:2379', agent: 'tool/1', address: '127.0.0.1:50000' };
     await page.conductor.hearOutside(
       textToTab([
         { do: 'connect', connection, ...about },
@@ -39,15 +39,30 @@ it('a copy has the wanted ports, and all its keys for the first client', async (
   const { page, told, post } = await served();
   const keys = Array.from({ length: 250 }, (_, i) => ({ key: utf8(`k${i}`), value: utf8('v') }));
   const { text } = copiedKeys({ keys, bytesMax: Infinity, voters: 1, version: '' });
-  // The empty cluster is about to begin anew with these ports: that must not replace the copy.
-  const [, refusal] = await Promise.all([page.conductor.hearOutside('[]'), page.conductor.openCopy(text, PORT)]);
-  expect(refusal).toBeUndefined();
+  expect(await page.conductor.openCopy(text)).toBeUndefined();
   await page.until(() => told.length > 0, SECOND);
   expect(told).toMatchObject([{ places: [{ port: PORT }] }]);
   const answer = await post('/v3/kv/range', '{"key":"AA==","range_end":"AA==","count_only":true}');
   await page.until(() => answer() !== '', 10 * SECOND);
   expect(answer()).toContain('"count":"250"');
   expect(await page.isReproducible()).toBe(true);
+});
+
+it('a restored run that has other client ports is kept, and served on the requested ports', async () => {
+  const earlier = await new Page(new FakeStorage()).boot();
+  await earlier.run('play new --nodes 2 --seed 9 --client-port 22379');
+  await earlier.until(() => earlier.leader !== undefined, 60 * SECOND);
+  const page = await earlier.reload();
+  const { file } = await page.conductor.share();
+  const told: FromTab[] = [];
+  await page.conductor.serveOutside((text) => void told.push(...(readFromTab(text) ?? [])), PORT);
+  await page.until(() => told.length > 0, SECOND);
+  expect(told[0]).toMatchObject({
+    places: [{ port: PORT }, { port: PORT + 100 }],
+    addresses: expect.arrayContaining([{ url: 'http://127.0.0.1:22479', port: PORT + 100 }]) as unknown,
+  });
+  expect(JSON.parse((await page.conductor.share()).file).options).toEqual(JSON.parse(file).options);
+  expect(page.leader).toBeDefined();
 });
 
 /** A cluster with a leader, and a client that watches the key `a`. */

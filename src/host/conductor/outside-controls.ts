@@ -6,10 +6,10 @@
 import type { Session } from '#host/conductor/session.ts';
 import { SLICE_MILLIS } from '#host/pace/playback.ts';
 import type { LiveRun } from '#host/run/live-run.ts';
+import { DEFAULT_HOST_PORT } from '#kernel/text/host-ports.ts';
 import { OutsideClients, type OutsideLine } from '#sim/outside/clients.ts';
 import { readOutsideInput } from '#sim/outside/input.ts';
-import { newRunSpec } from '#sim/run/spec.ts';
-import { placesOf } from '#sim/outside/places.ts';
+import { addressesOf, placesOf } from '#sim/outside/places.ts';
 import { OUTSIDE_PROGRAM } from '#sim/outside/program.ts';
 import { readToTab, textFromTab, type FromTab, type ToTab } from '#sim/outside/wire.ts';
 import type { World } from '#sim/world/world.ts';
@@ -25,7 +25,7 @@ const PROMPT_MICROS = 100_000;
 export function outsideControls(session: Session): OutsideControls {
   let carried: CarriedClients | undefined;
   return {
-    serveOutside: async (tell, clientPort) => {
+    serveOutside: async (tell, clientPort = DEFAULT_HOST_PORT) => {
       carried?.end();
       carried = new CarriedClients(session, tell, clientPort);
     },
@@ -41,7 +41,7 @@ export function outsideControls(session: Session): OutsideControls {
 class CarriedClients {
   readonly #session: Session;
   readonly #tell: (text: string) => void;
-  readonly #clientPort: number | undefined;
+  readonly #clientPort: number;
   #world: World | undefined;
   #clients = new OutsideClients();
   readonly #lines = new Map<number, OutsideLine>();
@@ -60,7 +60,7 @@ class CarriedClients {
   /** Wall µs at which somebody was connected last, if time passes as on the wall for that. */
   #pacedAt: number | undefined;
 
-  constructor(session: Session, tell: (text: string) => void, clientPort: number | undefined) {
+  constructor(session: Session, tell: (text: string) => void, clientPort: number) {
     this.#clientPort = clientPort;
     this.#session = session;
     this.#tell = tell;
@@ -146,7 +146,6 @@ class CarriedClients {
 
   #settle(run: LiveRun): void {
     const session = this.#session;
-    if (this.#isBegunAnew(run)) return;
     if (run.world !== this.#world) this.#meet(run.world);
     const isLooking = session.travel.looking !== undefined;
     if (isLooking && !this.#wasLooking) this.#disconnectAll();
@@ -167,20 +166,12 @@ class CarriedClients {
     }
     const silent = Array.from(this.#lines).flatMap(([connection, line]) => (line.isSilent(run.world) ? [connection] : []));
     const requestBytesMax = run.world.options.maxRequestBytes;
-    const members = { tell: 'members', places: placesOf(run.world), silent, requestBytesMax } as const;
+    const places = placesOf(run.world, this.#clientPort);
+    const addresses = addressesOf(run.world, this.#clientPort);
+    const members = { tell: 'members', places, addresses, silent, requestBytesMax } as const;
     const text = JSON.stringify(members);
     if (text !== this.#told) this.#say(members);
     this.#told = text;
-  }
-
-  /** A cluster whose ports are others than those that are wanted begins anew, if nobody has done anything in it. */
-  #isBegunAnew(run: LiveRun): boolean {
-    const { world } = run;
-    const [session, clientPort] = [this.#session, this.#clientPort];
-    if (clientPort === undefined || world === this.#world || world.options.clientPort === clientPort || world.commandCount > 0)
-      return false;
-    void session.replace(() => session.keeper.beginSpec(newRunSpec(world.seed, { ...world.options, clientPort })), run);
-    return true;
   }
 
   /** Who was connected finds the connection broken, as when servers start again. */

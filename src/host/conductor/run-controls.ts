@@ -12,9 +12,8 @@ import { loadScenario } from '#sim/scenario/load.ts';
 import type { RunControls } from '#view/conductor.ts';
 import type { Unopened } from '#view/shared-run.ts';
 
-async function openCopy(session: Session, text: string, clientPort: number | undefined): Promise<Unopened | undefined> {
-  const placed = clientPort === undefined ? text : text.replace(/^play new/, `play new --client-port ${clientPort}`);
-  const loaded = loadScenario('copy.play', placed, session.environment.programs);
+async function openCopy(session: Session, text: string): Promise<Unopened | undefined> {
+  const loaded = loadScenario('copy.play', text, session.environment.programs);
   if (loaded.type === 'error') return { type: 'script', message: loaded.message };
   // No turn comes between the two: a command before the last put would begin a branch that lacks keys.
   await Promise.all([
@@ -70,7 +69,7 @@ export function runControls(session: Session): RunControls {
       });
       return read.type === 'script' && toEnd ? { type: 'ok', end: read.end } : { type: 'ok' };
     },
-    openCopy: (text, clientPort) => openCopy(session, text, clientPort),
+    openCopy: (text) => openCopy(session, text),
     openRun: async (text) => {
       const read = readGivenRun(text);
       if (read.type === 'error') return read;

@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 
@@ -20,13 +22,18 @@ afterEach(async () => {
 });
 
 /** A server, and a way to wait for the ports that it tells of. */
-async function serve() {
+async function serve(clientPort = 1) {
   const told: (readonly number[])[] = [];
   const failed: number[] = [];
-  const connection = new PageConnection({
-    opened: (ports) => void told.push(ports),
-    failed: (port) => void failed.push(port),
-  });
+  const refused: number[] = [];
+  const connection = new PageConnection(
+    {
+      opened: (ports) => void told.push(ports),
+      failed: (port) => void failed.push(port),
+      refused: (ports) => void refused.push(...ports),
+    },
+    clientPort,
+  );
   const site = await serveSite(
     () => ({ serve: (_request, response) => void response.end() }),
     '127.0.0.1',
@@ -37,7 +44,7 @@ async function serve() {
     await connection.close();
     await site.close();
   });
-  return { site, told, failed, secret: connection.secret };
+  return { site, told, failed, refused, secret: connection.secret };
 }
 
 const dial = (port: number, secret: string, origin = `http://127.0.0.1:${port}`): WebSocket => {
@@ -75,8 +82,8 @@ const get = { ...RangeRequest.decode(EMPTY_BYTES), key: utf8('a') };
 
 describe('a cluster in a tab', () => {
   it('serves programs of this machine, which are clients of its run', async () => {
-    const { site, told, secret } = await serve();
     const port = await freeClientPort(3);
+    const { site, told, secret } = await serve(port);
     const { page, socket } = await tab(site.port, secret, port);
     await until(() => told.length === 1);
     expect(told).toEqual([[port, port + 100, port + 200]]);
@@ -108,15 +115,28 @@ describe('a cluster in a tab', () => {
   });
 
   it('does not offer a port that another program holds, and passes refusals on', async () => {
-    const { site, told, failed, secret } = await serve();
-    const free = await freeClientPort(1);
+    const free = await freeClientPort(2);
+    const taken = createServer().listen(free + 100, '127.0.0.1');
+    ends.push(() => taken.close());
+    await once(taken, 'listening');
+    const { site, told, failed, secret } = await serve(free);
     const socket = dial(site.port, secret);
-    const places = [site.port, free].map((port) => ({ port, isFrozen: false }));
+    const places = [free + 100, free].map((port) => ({ port, isFrozen: false }));
     socket.on('open', () => socket.send(textFromTab([{ tell: 'members', places, silent: [], requestBytesMax: 1000 }])));
     await until(() => told.length === 1);
-    expect([told, failed]).toEqual([[[free]], [site.port]]);
+    expect([told, failed]).toEqual([[[free]], [free + 100]]);
     socket.once('message', () => socket.send(textFromTab([{ tell: 'ended', connection: 1, refusal: 'the run is full' }])));
     expect(await client(free).ask(KVService.Range, get)).toMatchObject({ status: 8, text: 'etcd-playground: the run is full' });
+  });
+
+  it('opens no port outside of --client-port, whatever the tab asks for', async () => {
+    const [port, other] = [await freeClientPort(9), await freeClientPort(1)];
+    const { site, told, refused, secret } = await serve(port);
+    const socket = dial(site.port, secret);
+    const places = [port, other].map((each) => ({ port: each, isFrozen: false }));
+    socket.on('open', () => socket.send(textFromTab([{ tell: 'members', places, silent: [], requestBytesMax: 1000 }])));
+    await until(() => told.length === 1);
+    expect([told, refused]).toEqual([[[port]], [other]]);
   });
 
   it('gives the ports to the newest tab', async () => {

@@ -9,11 +9,14 @@ import type { Duplex } from 'node:stream';
 
 import { WebSocketServer, type WebSocket } from 'ws';
 
+import { hostPortsFrom } from '#kernel/text/host-ports.ts';
+import type { MemberAddress, MemberPlace } from '#sim/outside/places.ts';
 import { readFromTab, textToTab, type FromTab, type ToTab } from '#sim/outside/wire.ts';
 import type { OutsideListener } from '#sim/outside/clients.ts';
 import { outsideLine } from '#sim/outside/input.ts';
 import type { Backend } from '#server/connection.ts';
 import { refusalOf } from '#server/page/access.ts';
+import { withHostAddresses } from '#server/ports/host-addresses.ts';
 import { MemberPorts } from '#server/ports/member-ports.ts';
 
 /** Close code for a tab that a newer one replaces: it must not reconnect. */
@@ -26,6 +29,8 @@ export interface PageConnectionEvents {
   /** The ports that are open now; those that another program holds are not among them. */
   opened(ports: readonly number[]): void;
   failed(port: number, error: Error): void;
+  /** The page asked for ports outside of `--client-port`, which stay closed. */
+  refused(ports: readonly number[]): void;
 }
 
 /** Mutable; open until {@link PageConnection.close}. */
@@ -35,6 +40,8 @@ export class PageConnection {
   readonly #ports: MemberPorts;
   readonly #events: PageConnectionEvents;
   readonly #listeners = new Map<number, OutsideListener>();
+  readonly #allowed: readonly number[];
+  #addresses: readonly MemberAddress[] = [];
   #tab: WebSocket | undefined;
   #silent: ReadonlySet<number> = new Set();
   #requestBytesMax = 0;
@@ -42,9 +49,12 @@ export class PageConnection {
   #unsent: ToTab[] = [];
   #reported = '';
 
-  constructor(events: PageConnectionEvents) {
+  /** @param clientPort the host port of the first member */
+  constructor(events: PageConnectionEvents, clientPort: number) {
+    this.#allowed = hostPortsFrom(clientPort);
     this.#events = events;
-    this.#ports = new MemberPorts(this.#backend(), (port, error) => events.failed(port, error));
+    const backend = withHostAddresses(this.#backend(), () => this.#addresses);
+    this.#ports = new MemberPorts(backend, (port, error) => events.failed(port, error));
   }
 
   /** Accepts a page's WebSocket, or responds with the reason for refusing it. */
@@ -107,15 +117,18 @@ export class PageConnection {
       case 'members':
         this.#silent = new Set(message.silent);
         this.#requestBytesMax = message.requestBytesMax;
+        this.#addresses = message.addresses ?? [];
         this.#update(message.places);
     }
   }
 
-  #update(places: Extract<FromTab, { tell: 'members' }>['places']): void {
-    this.#ports.update(places);
+  #update(places: readonly MemberPlace[]): void {
+    this.#ports.update(places.filter(({ port }) => this.#allowed.includes(port)));
     const ports = places.map(({ port }) => port);
     if (ports.join() === this.#reported) return;
     this.#reported = ports.join();
+    const refused = ports.filter((port) => !this.#allowed.includes(port));
+    if (refused.length > 0) this.#events.refused(refused);
     void this.#ports.opened().then((open) => this.#events.opened(open));
   }
 

@@ -9,7 +9,7 @@ import type { CallEvent } from '#ctl/program.ts';
 import { base64, fromBase64 } from '#kernel/text/base64.ts';
 import type { Bytes } from '#kernel/bytes.ts';
 import type { OutsideConnection } from '#sim/outside/clients.ts';
-import type { MemberPlace } from '#sim/outside/places.ts';
+import type { MemberAddress, MemberPlace } from '#sim/outside/places.ts';
 
 /** From the server. `connection` is its number of a connection; `line` is one of `input.ts`. */
 export type ToTab =
@@ -25,11 +25,14 @@ export type FromTab =
   | {
       readonly tell: 'members';
       readonly places: readonly MemberPlace[];
+      /** Missing if the page is a cached one from an earlier release, whose members use the host's ports. */
+      readonly addresses?: readonly MemberAddress[];
       readonly silent: readonly number[];
       readonly requestBytesMax: number;
     };
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const port = v.pipe(count, v.minValue(1), v.maxValue(65_535));
 const name = v.pipe(v.string(), v.maxLength(1000));
 
 const toTab = v.array(
@@ -61,7 +64,8 @@ const fromTab = v.array(
     v.object({ tell: v.literal('ended'), connection: count, refusal: v.optional(v.string()) }),
     v.object({
       tell: v.literal('members'),
-      places: v.array(v.object({ port: v.pipe(count, v.minValue(1), v.maxValue(65_535)), isFrozen: v.boolean() })),
+      places: v.array(v.object({ port, isFrozen: v.boolean() })),
+      addresses: v.exactOptional(v.array(v.object({ url: v.string(), port }))),
       silent: v.array(count),
       requestBytesMax: count,
     }),

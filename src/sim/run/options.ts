@@ -36,8 +36,8 @@ export interface RunOptions {
   /** Every member has the JSON gateway of etcd 3.6, as Debian builds 3.5; for recorded sessions. */
   readonly newerGateway?: true;
   /**
-   * Port that the first member tells clients; each further one is 100 higher. Without it the usual 2379; programs of
-   * the run reach that one always.
+   * The client port that the first member advertises inside the simulation (2379 by default, which it always listens
+   * on too). Each further member's port is 100 higher. The host's ports are separate: see `sim/outside/places.ts`.
    */
   readonly clientPort?: number;
   /** One way between two members. */

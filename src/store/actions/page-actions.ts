@@ -57,7 +57,7 @@ export function pageActions(tools: Tools) {
     else store.setState({ unopened: undefined, dialog: undefined });
   };
   const openCopy = async (name: string, text: string): Promise<void> => {
-    const reason = await env.conductor.openCopy(text, env.clientPort);
+    const reason = await env.conductor.openCopy(text);
     if (reason === undefined) store.setState({ unopened: undefined, dialog: undefined });
     else refuse(name, reason);
   };

@@ -1,5 +1,6 @@
 /** Actions on the run: opening it, undo, branches, bookmarks, breakpoints, and what the page asks of it. */
 
+import { hostPortOf } from '#kernel/text/host-ports.ts';
 import type { BootOptions, LogQuery, Update } from '#view/conductor.ts';
 import type { Tools } from '#store/actions/tools.ts';
 import { readView, type SharedLook } from '#store/shared-view.ts';
@@ -65,5 +66,8 @@ export function runActions(tools: Tools) {
     explainer: env.conductor,
     /** Goes over to the page of a real cluster; undefined where no server asks one. */
     attach: env.attach,
+    /** Returns the URL at which programs on this machine reach a member, if the page has client ports. */
+    hostUrlOf: (member: number): string | undefined =>
+      env.clientPort === undefined ? undefined : `http://127.0.0.1:${hostPortOf(member, env.clientPort)}`,
   };
 }

@@ -17,7 +17,7 @@ import type { VirtualClock } from '#store/virtual-clock.ts';
 export interface Environment {
   /** Goes over to the page of a real cluster; undefined where no server asks one. */
   readonly attach?: ((query: AttachQuery) => Promise<AttachAnswer>) | undefined;
-  /** The first client port that the page's server asks for; undefined: the usual one. */
+  /** The host port of the first member; undefined if no server opens client ports for this page. */
   readonly clientPort?: number | undefined;
   readonly conductor: Conductor;
   /** Judges what clients of a database asked and heard. `end`: the answer is no longer wanted, and never comes. */

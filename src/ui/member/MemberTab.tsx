@@ -20,6 +20,8 @@ function Timer({ timer, words }: { readonly timer: NonNullable<MemberView['timer
 
 function MemberFacts({ member, words }: { readonly member: MemberView; readonly words: Catalogue }): JSX.Element {
   const none = words.member.none;
+  const hostUrl = useActions().hostUrlOf(member.number);
+  const isServed = hostUrl !== undefined && member.clientUrl.startsWith('http://');
   const facts: readonly (readonly [string, string])[] = [
     [words.member.vote, member.vote ?? none],
     [words.member.lead, member.lead ?? none],
@@ -31,6 +33,7 @@ function MemberFacts({ member, words }: { readonly member: MemberView; readonly 
     [words.member.runs, String(member.incarnation)],
     [words.member.id, member.id],
     [words.member.client, member.clientUrl],
+    ...(isServed ? [[words.member.host, hostUrl] as const] : []),
     [words.member.peer, member.peerUrl],
   ];
   return (
