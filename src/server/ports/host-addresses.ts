@@ -48,6 +48,7 @@ function grpcRewrite(path: string): Rewrite | undefined {
 }
 
 const rewriteJson: Rewrite = (body, map) =>
+  // The pattern matches only arrays of strings.
   utf8(fromUtf8(body).replaceAll(CLIENT_URLS, (list) => JSON.stringify(map(JSON.parse(list) as string[]))));
 
 const rewriteMachines: Rewrite = (body, map) => utf8(map(fromUtf8(body).split(', ')).toSorted().join(', '));
