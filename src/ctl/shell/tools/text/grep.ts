@@ -40,10 +40,11 @@ export function* grep<W>(frame: Frame<W>, args: readonly string[], _name: string
   const patterns = isListed ? [...all('e'), ...(yield* readLines(lists.inputs))] : rest.slice(0, 1);
   const given = isListed ? rest : rest.slice(1);
   const isDeep = flags.has('r') || flags.has('R');
-  const isNamedBy = (option: string, name: string): boolean =>
-    all(option).some((text) => matchesPattern(name.replace(/^.*\//s, ''), [{ text, literal: false }]));
+  const [included, excluded] = [all('include'), all('exclude')];
+  const isNamedBy = (globs: readonly string[], name: string): boolean =>
+    globs.some((text) => matchesPattern(name.replace(/^.*\//s, ''), [{ text, literal: false }]));
   const files = (isDeep ? yield* filesBelow(frame, given) : given).filter(
-    (name) => (!flags.has('include') || isNamedBy('include', name)) && !isNamedBy('exclude', name),
+    (name) => (!flags.has('include') || isNamedBy(included, name)) && !isNamedBy(excluded, name),
   );
   if (files.length === 0 && (isDeep || given.length > 0)) return 1;
   const has = (letter: string): boolean => flags.has(letter);
