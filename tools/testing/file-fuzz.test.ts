@@ -89,6 +89,7 @@ const DEEP = `${'['.repeat(50_000)}${']'.repeat(50_000)}`;
 
 it.each([
   ['run files', 'a deeply nested format number', `{"etcd-playground run":${DEEP}}`],
+  ['run files', 'deeply nested options', `{"etcd-playground run":1,"options":${DEEP}}`],
   ['progress files', 'a deeply nested format number', `{"etcd-playground course":${DEEP}}`],
   ['logs', 'a deeply nested field', `{"msg": "a", "field": ${DEEP}}\n`],
   ['logs', 'a journal message that is not a list of bytes', '{"MESSAGE":[{"toString":1}]}\n'],

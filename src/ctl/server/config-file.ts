@@ -5,6 +5,7 @@ import { parse, YAMLParseError } from 'yaml';
 import { parseDuration } from '#ctl/text/duration.ts';
 import { problemText } from '#files/problem.ts';
 import { decodeText } from '#files/text.ts';
+import { isYamlTooDeep } from '#files/yaml-depth.ts';
 import type { Bytes } from '#kernel/bytes.ts';
 import { ServerProblem } from '#ctl/server/failure.ts';
 import { kindOf, type FlagKind } from '#ctl/server/flag-table.ts';
@@ -80,6 +81,7 @@ function textOfFile(file: Bytes): string {
 }
 
 function parsed(text: string): unknown {
+  if (isYamlTooDeep(text)) throw new ServerProblem('verify', 'error converting YAML to JSON: yaml: nested too deeply');
   try {
     return parse(text, { maxAliasCount: ALIASES_MAX, logLevel: 'error', uniqueKeys: false }) as unknown; // the library says any
   } catch (error) {

@@ -4,13 +4,14 @@
  */
 
 import { isMap, isScalar, isSeq, LineCounter, parseDocument, type ParsedNode } from 'yaml';
+import { isYamlTooDeep } from '#files/yaml-depth.ts';
 
 /** Texts longer than this are not read a second time for the sake of a line number. Characters. */
 const TEXT_MAX = 4 * 1024 * 1024;
 
 /** The line, from 1, of what a path leads to, or of the deepest part of the path that is there. */
 export function lineOfPath(text: string, path: readonly string[]): number | undefined {
-  if (text.length > TEXT_MAX) return undefined;
+  if (text.length > TEXT_MAX || isYamlTooDeep(text)) return undefined;
   const lines = new LineCounter();
   let node: ParsedNode | null = parseDocument(text, { lineCounter: lines, uniqueKeys: false }).contents;
   let line = node === null ? undefined : lines.linePos(node.range[0]).line;
