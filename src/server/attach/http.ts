@@ -58,9 +58,10 @@ export function askOverHttp({ url, path, body, token, millis, until }: GatewayQu
         asked.destroy();
       });
       response.on('end', () => resolve(arriving.answer(status)));
-      response.on('error', (error) => {
+      response.on('error', fail);
+      // A timeout ends a stream normally. Node reports it on the request, before the response fails.
+      asked.prependListener('error', (error) => {
         if (until !== undefined && isTimeout(error)) resolve(arriving.answer(status));
-        else fail(error);
       });
     });
     const fail = (error: Error): void => {
