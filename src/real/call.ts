@@ -37,11 +37,6 @@ export async function callMember<Request extends object, Response>(
   return answer === undefined ? { trouble: { type: 'trouble', kind: 'not-etcd', detail: 'its answer is none of etcd' } } : { answer };
 }
 
-/** Returns the first failure among the results of `callMember`. */
-export const firstTrouble = (
-  results: readonly ({ readonly trouble: GatewayTrouble } | { readonly answer: unknown })[],
-): GatewayTrouble | undefined => results.find((result) => 'trouble' in result)?.trouble;
-
 /** The fields common to all answers to the data views. */
 export const answered = (
   member: string,

@@ -2,18 +2,36 @@
 
 import { copiedKeys } from '#sim/scenario/copied-keys.ts';
 import type { CopyAnswer, CopyQuery } from '#view/attached.ts';
-import { prefixEnd } from '#view/data/data.ts';
+import { keyAfter, prefixRange } from '#view/data/key-range.ts';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX } from '#view/data/snapshot.ts';
-import { readRangeOf } from '#real/read-data.ts';
+import type { GatewayTrouble } from '#real/gateway.ts';
+import { readPermittedRange, type Kv } from '#real/read-range.ts';
 import type { RealClusterReader } from '#real/real-cluster.ts';
 
+/** Values per request. Reading stops once the copy is full, so at most this many are read in vain. */
+const BATCH = 20;
+
+const failed = ({ detail }: GatewayTrouble): CopyAnswer => ({ text: '', copied: 0, count: 0, error: detail });
+
 export async function copyKeys(reader: RealClusterReader, { member, prefix }: CopyQuery): Promise<CopyAnswer> {
-  const from = prefix.length === 0 ? Uint8Array.of(0) : prefix;
-  const found = await readRangeOf(reader, { member, key: from, rangeEnd: prefixEnd(prefix), revision: 0, limit: COPY_KEYS_MAX });
-  if ('trouble' in found) return { text: '', copied: 0, count: 0, error: found.trouble.detail };
+  const wanted = { member, ...prefixRange(prefix), revision: 0, limit: COPY_KEYS_MAX, keysOnly: true };
+  const { result: listed } = await readPermittedRange(reader, wanted);
+  if ('trouble' in listed) return failed(listed.trouble);
+  const { revision } = listed.header;
+  const keys: Kv[] = [];
+  for (let bytes = 0; bytes <= COPY_BYTES_MAX;) {
+    const batch = listed.kvs.slice(keys.length, keys.length + BATCH);
+    const [first, last] = [batch[0], batch.at(-1)];
+    if (first === undefined || last === undefined) break;
+    const { result } = await readPermittedRange(reader, { member, key: first.key, rangeEnd: keyAfter(last.key), revision, limit: BATCH });
+    if ('trouble' in result) return failed(result.trouble);
+    if (result.kvs.length === 0) break;
+    keys.push(...result.kvs);
+    for (const { key, value } of result.kvs) bytes += key.length + value.length;
+  }
   const { members } = await reader.look();
   const voters = members.filter(({ isLearner }) => !isLearner).length;
   const version = members.find(({ id }) => id === member)?.status?.version ?? '';
-  const { text, copied } = copiedKeys({ keys: found.kvs, bytesMax: COPY_BYTES_MAX, voters, version });
-  return { text, copied, count: found.count, error: undefined };
+  const { text, copied } = copiedKeys({ keys, bytesMax: COPY_BYTES_MAX, voters, version });
+  return { text, copied, count: listed.count, error: undefined };
 }

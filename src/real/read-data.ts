@@ -1,7 +1,5 @@
 /** The data views' questions, put to a member of a real cluster. Each is answered from its own store. */
 
-import type * as v from 'valibot';
-
 import {
   VALUE_BYTES_MAX,
   type AnswerTo,
@@ -15,11 +13,8 @@ import {
   type StoredKey,
   type WatchersQuery,
 } from '#view/data/data.ts';
-import { base64 } from '#kernel/text/base64.ts';
-import type { Bytes } from '#kernel/bytes.ts';
 import { answered } from '#real/call.ts';
-import type { GatewayTrouble } from '#real/gateway.ts';
-import { rangeAnswer, readAnswer } from '#real/gateway-answers.ts';
+import { readPermittedRange, readRangeOf, type Kv } from '#real/read-range.ts';
 import { readRevisions } from '#real/read-revisions.ts';
 import { readLeases } from '#real/read-leases.ts';
 import { readUsers } from '#real/read-users.ts';
@@ -29,22 +24,15 @@ import type { RealClusterReader } from '#real/real-cluster.ts';
 /** What the page may ask for. */
 export type RealQuery = RangeQuery | ChangesQuery | LeasesQuery | WatchersQuery | AuthQuery;
 
-/** Limits the load on the cluster: the page repeats the query after every change. */
-const KEYS_MAX = 1000;
+const KEYS_MAX = 10_000;
 const CHANGES_MAX = 100;
-/** In a list of more keys than this, values are cut to `LISTED_BYTES_MAX`. */
-const MANY = 50;
-const LISTED_BYTES_MAX = 200;
+/** A list of more keys than this is read without values. */
+const VALUES_MAX = 50;
 const COMPACTED = 'required revision has been compacted';
 
-type Found = { readonly trouble: GatewayTrouble } | v.InferOutput<typeof rangeAnswer>;
-type Kv = v.InferOutput<typeof rangeAnswer>['kvs'][number];
-
-const notUnderstood: GatewayTrouble = { type: 'trouble', kind: 'not-etcd', detail: 'its answer is none of etcd' };
-
-const storedKey = (kv: Kv, max: number): StoredKey => ({
+const storedKey = (kv: Kv): StoredKey => ({
   key: kv.key,
-  value: kv.value.slice(0, max),
+  value: kv.value.slice(0, VALUE_BYTES_MAX),
   size: kv.value.length,
   createRevision: kv.create_revision,
   modRevision: kv.mod_revision,
@@ -52,31 +40,14 @@ const storedKey = (kv: Kv, max: number): StoredKey => ({
   lease: kv.lease,
 });
 
-interface Wanted {
-  readonly member: string;
-  readonly key: Bytes;
-  readonly rangeEnd: Bytes;
-  readonly revision: number;
-  readonly limit: number;
-}
-
-export async function readRangeOf(reader: RealClusterReader, { member, key, rangeEnd, revision, limit }: Wanted): Promise<Found> {
-  const body = { key: base64(key), range_end: base64(rangeEnd), revision: String(revision), limit: String(limit), serializable: true };
-  const answer = await reader.ask(member, '/v3/kv/range', body);
-  // Values may have a mebibyte each: fewer of them fit.
-  if (answer.type === 'trouble' && answer.kind === 'too-large' && limit > 1)
-    return readRangeOf(reader, { member, key, rangeEnd, revision, limit: Math.ceil(limit / 10) });
-  if (answer.type === 'trouble') return { trouble: answer };
-  return readAnswer(rangeAnswer, answer.text) ?? { trouble: notUnderstood };
-}
-
 async function readRange(reader: RealClusterReader, query: RangeQuery): Promise<RangeAnswer> {
-  const found = await readRangeOf(reader, { ...query, limit: Math.min(KEYS_MAX, Math.max(1, query.limit)) });
-  if ('trouble' in found)
-    return { type: 'range', revision: 0, compactRevision: 0, count: 0, keys: [], ...answered(query.member, found.trouble) };
-  const max = found.kvs.length > MANY ? LISTED_BYTES_MAX : VALUE_BYTES_MAX;
-  const keys = found.kvs.map((kv) => storedKey(kv, max));
-  return { type: 'range', revision: found.header.revision, compactRevision: 0, count: found.count, keys, ...answered(query.member) };
+  const limit = Math.min(KEYS_MAX, Math.max(1, query.limit));
+  const keysOnly = query.keysOnly === true || (limit > VALUES_MAX && query.rangeEnd.length > 0);
+  const { result, readable } = await readPermittedRange(reader, { ...query, limit, keysOnly });
+  const common = { type: 'range' as const, compactRevision: 0, readable };
+  if ('trouble' in result) return { ...common, revision: 0, count: 0, keys: [], ...answered(query.member, result.trouble) };
+  const keys = result.kvs.map((kv) => ({ ...storedKey(kv), isValueOmitted: keysOnly }));
+  return { ...common, revision: result.header.revision, count: result.count, keys, ...answered(query.member) };
 }
 
 /**
@@ -103,7 +74,7 @@ async function readChanges(reader: RealClusterReader, query: ChangesQuery): Prom
     revision = kv.mod_revision - 1;
   }
   const changes = versions.slice(0, wanted).map((kv, at): StoredChange => ({
-    ...storedKey(kv, VALUE_BYTES_MAX),
+    ...storedKey(kv),
     tombstone: false,
     before: versions[at + 1]?.value.slice(0, VALUE_BYTES_MAX),
   }));

@@ -2,8 +2,9 @@
 
 import { KVService, WatchService } from '#api/rpc.ts';
 import type { WatchResponse } from '#api/gen/rpc.ts';
-import { VALUE_BYTES_MAX, type ChangesAnswer, type ChangesQuery, type StoredChange } from '#view/data/data.ts';
+import { VALUE_BYTES_MAX, type ChangesAnswer, type ChangesQuery, type KeyRange, type StoredChange } from '#view/data/data.ts';
 import { answered, callMember, fromJson, gatewayPathOf, toJson } from '#real/call.ts';
+import { readPermitted, type Failed } from '#real/readable-ranges.ts';
 import type { RealClusterReader } from '#real/real-cluster.ts';
 
 /** Each has at least one change; a watch gives them with their whole values. */
@@ -16,19 +17,37 @@ function readLine(line: string): WatchResponse | undefined {
   return json === undefined ? undefined : fromJson(WatchService.Watch, json);
 }
 
-export async function readRevisions(
-  reader: RealClusterReader,
-  { member, key, rangeEnd, before, limit }: ChangesQuery,
-): Promise<ChangesAnswer> {
-  const nothing = { type: 'changes' as const, revision: 0, compactRevision: 0, more: false, changes: [] };
-  const now = await callMember(reader, member, KVService.Range, { key, limit: 1n, serializable: true });
-  if ('trouble' in now) return { ...nothing, ...answered(member, now.trouble) };
+type Watched = Pick<ChangesAnswer, 'changes' | 'compactRevision'>;
+type Revisions = Watched & Pick<ChangesAnswer, 'revision' | 'more'>;
+
+export async function readRevisions(reader: RealClusterReader, query: ChangesQuery): Promise<ChangesAnswer> {
+  const { member, key, rangeEnd } = query;
+  const { result } = await readPermitted(reader, member, { key, rangeEnd }, (parts) => readParts(reader, query, parts));
+  if ('trouble' in result)
+    return { type: 'changes', revision: 0, compactRevision: 0, more: false, changes: [], ...answered(member, result.trouble) };
+  return { type: 'changes', ...result, ...answered(member) };
+}
+
+async function readParts(reader: RealClusterReader, query: ChangesQuery, parts: readonly KeyRange[]): Promise<Revisions | Failed> {
+  const { member, before, from = 0 } = query;
+  const limit = Math.max(1, query.limit);
+  const now = await callMember(reader, member, KVService.Range, { key: parts[0]?.key ?? query.key, countOnly: true, serializable: true });
+  if ('trouble' in now) return now;
   const revision = Number(now.answer.header?.revision ?? 0n);
   const last = before === 0 ? revision : Math.min(before - 1, revision);
-  const wanted = Math.min(REVISIONS_MAX, Math.max(1, limit));
-  const found = await watched(reader, { member, key, rangeEnd, first: Math.max(2, last - wanted + 1), last });
-  if ('trouble' in found) return { ...nothing, revision, ...answered(member, found.trouble) };
-  return { ...nothing, ...found, revision, more: found.compactRevision === 0 && last > wanted + 1, ...answered(member) };
+  const first = Math.max(2, from, last - Math.min(REVISIONS_MAX, limit) + 1);
+  const changes: StoredChange[] = [];
+  let compactRevision = 0;
+  for (const found of await Promise.all(parts.map((part) => watched(reader, { member, ...part, first, last })))) {
+    if ('trouble' in found)
+      return found.trouble.kind === 'too-large' && first < last
+        ? readParts(reader, { ...query, from: last - Math.floor((last - first) / 10) }, parts)
+        : found;
+    changes.push(...found.changes.slice(0, limit + 1));
+    compactRevision = Math.max(compactRevision, found.compactRevision);
+  }
+  const more = changes.length > limit || (compactRevision === 0 && first > 2);
+  return { revision, compactRevision, more, changes: changes.toSorted((a, b) => b.modRevision - a.modRevision).slice(0, limit) };
 }
 
 interface RevisionRange extends Pick<ChangesQuery, 'member' | 'key' | 'rangeEnd'> {
@@ -37,10 +56,7 @@ interface RevisionRange extends Pick<ChangesQuery, 'member' | 'key' | 'rangeEnd'
   readonly last: number;
 }
 
-async function watched(
-  reader: RealClusterReader,
-  { member, key, rangeEnd, first, last }: RevisionRange,
-): Promise<Pick<ChangesAnswer, 'changes' | 'compactRevision'> | Extract<Awaited<ReturnType<typeof callMember>>, { trouble: unknown }>> {
+async function watched(reader: RealClusterReader, { member, key, rangeEnd, first, last }: RevisionRange): Promise<Watched | Failed> {
   if (first > last) return { changes: [], compactRevision: 0 };
   const request = { key, rangeEnd, startRevision: BigInt(first), prevKv: true };
   const create = { ...WatchService.Watch.request.create({}), requestUnion: { type: 'createRequest', value: request } };

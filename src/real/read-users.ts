@@ -14,7 +14,7 @@ import type { RealClusterReader } from '#real/real-cluster.ts';
 const NAMES_MAX = 100;
 const KINDS = ['read', 'write', 'readwrite'] as const;
 
-export async function readUsers(reader: RealClusterReader, { member }: AuthQuery): Promise<AuthAnswer> {
+export async function readUsers(reader: RealClusterReader, { member, offset = 0 }: AuthQuery): Promise<AuthAnswer> {
   const failed = (trouble: GatewayTrouble): AuthAnswer => ({
     type: 'auth',
     enabled: false,
@@ -32,16 +32,17 @@ export async function readUsers(reader: RealClusterReader, { member }: AuthQuery
   return {
     type: 'auth',
     enabled: await isEnabled(reader, member),
+    next: offset + NAMES_MAX < Math.max(users.answer.users.length, roles.answer.roles.length) ? offset + NAMES_MAX : undefined,
     revision: 0,
     users: await Promise.all(
-      users.answer.users.slice(0, NAMES_MAX).map(async (name) => {
+      users.answer.users.slice(offset, offset + NAMES_MAX).map(async (name) => {
         const response = await callMember(reader, member, AuthService.UserGet, { name });
         if ('trouble' in response) troubles.push(response.trouble);
         return { name, roles: 'trouble' in response ? [] : response.answer.roles };
       }),
     ),
     roles: await Promise.all(
-      roles.answer.roles.slice(0, NAMES_MAX).map(async (role) => {
+      roles.answer.roles.slice(offset, offset + NAMES_MAX).map(async (role) => {
         const response = await callMember(reader, member, AuthService.RoleGet, { role });
         if ('trouble' in response) troubles.push(response.trouble);
         const permissions = 'trouble' in response ? [] : response.answer.perm;

@@ -33,6 +33,8 @@ type Answering = Extract<Seen, { status: Status }>;
 
 /** Mutable: caches the member id of each endpoint. */
 export class RealClusterReader {
+  /** The user whom etcd sees, if known. */
+  readonly userName: string | undefined;
   readonly #urls: readonly string[];
   readonly #session: Session;
   readonly #ids = new Map<string, string>();
@@ -42,8 +44,12 @@ export class RealClusterReader {
   /** The last member list that could be read. */
   #listed: { readonly cluster: string; readonly members: readonly Member[] } | undefined;
 
-  /** @param mayWrite allows requests that change the cluster */
-  constructor(urls: readonly string[], ask: AskGateway, user?: User, mayWrite = false) {
+  /**
+   * @param mayWrite allows requests that change the cluster
+   * @param commonName of the client certificate
+   */
+  constructor(urls: readonly string[], ask: AskGateway, user?: User, mayWrite = false, commonName?: string) {
+    this.userName = user?.name ?? commonName;
     this.#urls = urls;
     this.#session = new Session(ask, user, mayWrite);
   }

@@ -6,23 +6,25 @@ import type { ReadableRun } from '#host/frame/readable-run.ts';
 import type { LeasesAnswer as MemberAnswer } from '#etcd/contract/inspection.ts';
 import { nodeId } from '#kernel/brand.ts';
 import { worldTime } from '#sim/state/slot.ts';
-import type { LeasesAnswer, LeasesQuery } from '#view/data/data.ts';
+import { LEASE_KEYS_MAX, type LeasesAnswer, type LeasesQuery } from '#view/data/data.ts';
 
 const LEASES_MAX = 1000;
-const KEYS_MAX = 50;
 
-export async function readLeases(run: ReadableRun, { member }: LeasesQuery): Promise<LeasesAnswer> {
+export async function readLeases(run: ReadableRun, { member, offset = 0 }: LeasesQuery): Promise<LeasesAnswer> {
   const asked = await askMember(run, member, { type: 'leases' });
   if ('error' in asked) return { type: 'leases', isPrimary: false, leases: [], ...answered(run, member, asked.error) };
   const { isPrimary, leases } = asked.answer as unknown as MemberAnswer; // the member's own answer; both ends are the same build
   return {
     type: 'leases',
     isPrimary,
-    leases: leases.slice(0, LEASES_MAX).map(({ id, ttl, expiresAt, keys }) => ({
+    count: leases.length,
+    next: offset + LEASES_MAX < leases.length ? offset + LEASES_MAX : undefined,
+    leases: leases.slice(offset, offset + LEASES_MAX).map(({ id, ttl, expiresAt, keys }) => ({
       id: idToHex(nodeId(id)),
       ttl: Number(ttl),
       expiresAt: expiresAt === undefined ? undefined : worldTime(asked.slot, expiresAt),
-      keys: keys.slice(0, KEYS_MAX),
+      keys: keys.slice(0, LEASE_KEYS_MAX),
+      keyCount: keys.length,
     })),
     ...answered(run, member),
   };

@@ -1,5 +1,6 @@
 /** The TLS settings for a real cluster. */
 
+import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
 
 import type { AttachQuery } from '#view/attached.ts';
@@ -26,3 +27,7 @@ export function readAccess({ ca, cert, key }: Pick<AttachQuery, 'ca' | 'cert' | 
   createSecureContext(access);
   return access;
 }
+
+/** Returns the common name of the client certificate, which etcd takes as the user name. */
+export const commonNameOf = ({ cert }: Access = {}): string | undefined =>
+  cert === undefined ? undefined : [new X509Certificate(cert).toLegacyObject().subject?.CN].flat().at(-1);

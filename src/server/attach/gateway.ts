@@ -4,7 +4,7 @@ import { gatewayMethod } from '#api/json/gateway.ts';
 import type { AskGateway } from '#real/gateway.ts';
 import { RealClusterReader } from '#real/real-cluster.ts';
 import type { User } from '#real/session.ts';
-import type { Access } from '#server/attach/access.ts';
+import { commonNameOf, type Access } from '#server/attach/access.ts';
 import { askOverHttp } from '#server/attach/http.ts';
 
 /**
@@ -23,4 +23,4 @@ export function gatewayAsker(access: Access = {}): AskGateway {
 
 /** A reader that sends its requests from this process. @param mayWrite allows requests that change the cluster */
 export const readerFrom = (urls: readonly string[], access?: Access, user?: User, mayWrite?: boolean): RealClusterReader =>
-  new RealClusterReader(urls, gatewayAsker(access), user, mayWrite);
+  new RealClusterReader(urls, gatewayAsker(access), user, mayWrite, commonNameOf(access));

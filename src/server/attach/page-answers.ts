@@ -25,10 +25,10 @@ const asked = { member: v.pipe(v.string(), v.maxLength(100)), key: bytes, rangeE
 const question = v.variant('type', [
   v.object({ type: v.literal('look') }),
   v.object({ type: v.literal('copy'), member: asked.member, prefix: bytes }),
-  v.object({ type: v.literal('range'), ...asked, revision: count }),
-  v.object({ type: v.literal('changes'), ...asked, before: count }),
-  v.object({ type: v.literal('leases'), member: asked.member }),
-  v.object({ type: v.literal('auth'), member: asked.member }),
+  v.object({ type: v.literal('range'), ...asked, revision: count, keysOnly: v.optional(v.boolean()) }),
+  v.object({ type: v.literal('changes'), ...asked, before: count, from: v.optional(count) }),
+  v.object({ type: v.literal('leases'), member: asked.member, offset: v.optional(count), asked: v.optional(count) }),
+  v.object({ type: v.literal('auth'), member: asked.member, offset: v.optional(count) }),
   v.object({ type: v.literal('watchers') }),
   v.object({ type: v.literal('line'), line: v.string(), agreed: v.boolean() }),
 ]) satisfies v.GenericSchema<unknown, Question>;

@@ -50,7 +50,7 @@ export function realSource(ask: AskServer, writes: boolean, seen: () => RealClus
   let users: { readonly id: string; readonly answer: Promise<DataAnswer> } | undefined;
   /** Each question about users is an entry of the cluster's log: it is put once. */
   const askUsers = (query: AuthQuery): Promise<DataAnswer> => {
-    const id = `${query.member} ${query.asked ?? ''}`;
+    const id = `${query.member} ${query.asked ?? ''} ${query.offset ?? 0}`;
     if (users?.id !== id) users = { id, answer: ask(query) };
     return users.answer;
   };

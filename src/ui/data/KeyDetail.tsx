@@ -6,25 +6,12 @@ import type { StoredKey } from '#view/data/data.ts';
 import { deleteLine, watchLine } from '#view/data/key-commands.ts';
 import { KeyHistory } from '#ui/data/KeyHistory.tsx';
 import { PutForm } from '#ui/data/parts/PutForm.tsx';
-import { useData, useDataMember, useDataWords, useFlags, useLines } from '#ui/data/parts/use-data.ts';
+import { useDataWords, useFlags, useLines } from '#ui/data/parts/use-data.ts';
+import { useValue } from '#ui/data/parts/use-keys.ts';
 import { useActions } from '#ui/hooks/playground-context.ts';
 import { Facts } from '#ui/Facts.tsx';
 
 type Format = 'text' | 'json' | 'hex';
-
-const NO_END = new Uint8Array(0);
-
-/** The whole value: a list has only the beginning of a long one. */
-function useWhole(stored: StoredKey): StoredKey {
-  const member = useDataMember();
-  const isCut = stored.value.length < stored.size;
-  const answer = useData(
-    isCut && member !== undefined
-      ? { type: 'range', member: member.name, key: stored.key, rangeEnd: NO_END, revision: 0, limit: 1 }
-      : undefined,
-  );
-  return answer?.keys[0] ?? stored;
-}
 
 function shown(value: Uint8Array, format: Format): string {
   if (format === 'json') return prettyJson(value) ?? showBytes(value);
@@ -33,16 +20,19 @@ function shown(value: Uint8Array, format: Format): string {
 
 interface KeyDetailProps {
   readonly stored: StoredKey;
+  /** The revision at which the value is read; 0 for the newest. */
+  readonly revision: number;
   readonly isGone: boolean;
   readonly onClose: () => void;
 }
 
-export function KeyDetail({ stored, isGone, onClose }: KeyDetailProps): JSX.Element {
+export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps): JSX.Element {
   const words = useDataWords();
   const { writes, shell } = useFlags();
   const { openInTerminal } = useActions();
   const { etcdctl, run } = useLines('keys');
-  const whole = useWhole(stored);
+  const whole = useValue(stored, revision, true);
+  const isLoaded = whole.isValueOmitted !== true;
   const isJson = prettyJson(whole.value) !== undefined;
   const isText = textOf(whole.value) !== undefined;
   const [chosen, setChosen] = useState<Format>();
@@ -77,7 +67,7 @@ export function KeyDetail({ stored, isGone, onClose }: KeyDetailProps): JSX.Elem
             type="button"
             className="button"
             aria-pressed={part === 'edit'}
-            disabled={!isText || whole.value.length < whole.size}
+            disabled={!isLoaded || !isText || whole.value.length < whole.size}
             onClick={() => {
               toggle('edit');
             }}
@@ -128,8 +118,9 @@ export function KeyDetail({ stored, isGone, onClose }: KeyDetailProps): JSX.Elem
           }}
         />
       )}
-      {part === 'history' && <KeyHistory of={stored.key} />}
-      {part === 'value' && (
+      {part === 'history' && <KeyHistory of={stored.key} modRevision={isGone ? 0 : stored.modRevision} />}
+      {part === 'value' && !isLoaded && !isGone && <p className="empty">{words.loading}</p>}
+      {part === 'value' && isLoaded && (
         <>
           <div className="value-head">
             <span className="quiet">{words.keys.bytes(whole.size)}</span>

@@ -1,28 +1,32 @@
 /** Every change of a key that the member's store still has, with what each changed, and the way back to it. */
 
-import { useState, type JSX } from 'react';
+import type { JSX } from 'react';
 import { showBytes } from '#view/data/byte-text.ts';
 import { putLine } from '#view/data/key-commands.ts';
 import type { Bytes } from '#kernel/bytes.ts';
+import { Pager, useCursors } from '#ui/data/parts/Pager.tsx';
 import { useData, useDataMember, useDataWords, useFlags, useLines } from '#ui/data/parts/use-data.ts';
 import { ValueDiff } from '#ui/data/parts/ValueDiff.tsx';
 
 const NO_END = new Uint8Array(0);
 const PAGE = 30;
 
-export function KeyHistory({ of: key }: { readonly of: Bytes }): JSX.Element {
+/** @param modRevision of the key: its history is read again only when this changes */
+export function KeyHistory({ of: key, modRevision }: { readonly of: Bytes; readonly modRevision: number }): JSX.Element {
   const words = useDataWords();
   const { writes } = useFlags();
   const member = useDataMember();
   const { etcdctl, run } = useLines('keys');
-  const [limit, setLimit] = useState(PAGE);
+  const cursors = useCursors<number>();
+  const before = cursors.current ?? 0;
   const answer = useData(
-    member === undefined ? undefined : { type: 'changes', member: member.name, key, rangeEnd: NO_END, before: 0, limit },
+    member === undefined ? undefined : { type: 'changes', member: member.name, key, rangeEnd: NO_END, before, limit: PAGE },
+    before === 0 ? modRevision : 0,
   );
   const name = showBytes(key);
   if (answer === undefined) return <p className="empty">{words.loading}</p>;
   if (answer.error !== undefined) return <p className="data-error">{answer.error}</p>;
-  const newest = answer.changes[0]?.modRevision;
+  const newest = before === 0 ? answer.changes[0]?.modRevision : undefined;
   return (
     <>
       {answer.changes.length === 0 && <p className="empty">{words.history.none}</p>}
@@ -56,17 +60,7 @@ export function KeyHistory({ of: key }: { readonly of: Bytes }): JSX.Element {
           );
         })}
       </ol>
-      {answer.more && (
-        <button
-          type="button"
-          className="button"
-          onClick={() => {
-            setLimit(limit + PAGE);
-          }}
-        >
-          {words.history.more}
-        </button>
-      )}
+      <Pager cursors={cursors} next={answer.more ? answer.changes.at(-1)?.modRevision : undefined} />
       {answer.compactRevision > 0 && <p className="data-note quiet">{words.history.compacted(answer.compactRevision)}</p>}
     </>
   );

@@ -5,6 +5,7 @@ import { showLine, textOf } from '#view/data/byte-text.ts';
 import type { StoredKey } from '#view/data/data.ts';
 import type { KeyRow } from '#view/data/key-tree.ts';
 import { useDataWords, useFlags } from '#ui/data/parts/use-data.ts';
+import { useValue } from '#ui/data/parts/use-keys.ts';
 import { placeBelow } from '#ui/hooks/pointer-place.ts';
 import { isMenuKey, useMenu } from '#ui/menu/use-menu.ts';
 import { useActions } from '#ui/hooks/playground-context.ts';
@@ -20,6 +21,8 @@ interface KeyListProps {
   readonly isShort: boolean;
   readonly rows: readonly KeyRow[];
   readonly keys: readonly StoredKey[];
+  /** The revision at which missing values are read; 0 for the newest. */
+  readonly revision: number;
   readonly selected: string | undefined;
   readonly onSelect: (row: KeyRow) => void;
   readonly onToggle: (row: KeyRow, open: boolean) => void;
@@ -29,6 +32,7 @@ interface RowProps {
   readonly row: KeyRow;
   readonly place: number;
   readonly stored: StoredKey | undefined;
+  readonly revision: number;
   readonly active: boolean;
   readonly selected: boolean;
   readonly style: CSSProperties;
@@ -42,7 +46,12 @@ interface RowProps {
 const menuKey = (row: KeyRow | undefined, stored: StoredKey | undefined): string | undefined =>
   row?.index === undefined || stored === undefined ? undefined : textOf(stored.key);
 
-function Row({ row, place, stored, active, selected, style, onClick }: RowProps): JSX.Element {
+/** The start of a key's value, on one line. */
+export function ValuePreview({ stored, revision }: { readonly stored: StoredKey; readonly revision: number }): string {
+  return showLine(useValue(stored, revision).value);
+}
+
+function Row({ row, place, stored, revision, active, selected, style, onClick }: RowProps): JSX.Element {
   const words = useDataWords();
   const { writes } = useFlags();
   const key = writes ? menuKey(row, stored) : undefined;
@@ -59,7 +68,7 @@ function Row({ row, place, stored, active, selected, style, onClick }: RowProps)
       aria-setsize={row.siblings}
       aria-expanded={isFolder ? row.open : undefined}
       aria-selected={selected}
-      aria-label={isFolder ? words.keys.folder(row.name, row.count) : undefined}
+      aria-label={isFolder ? (row.isPartial ? words.keys.partialFolder : words.keys.folder)(row.name, row.count) : undefined}
       onClick={onClick}
       {...(key === undefined ? {} : menu)}
     >
@@ -68,10 +77,12 @@ function Row({ row, place, stored, active, selected, style, onClick }: RowProps)
       </span>
       <span className="key-name mono">{row.name}</span>
       {stored === undefined ? (
-        <span className="key-count">{row.count}</span>
+        <span className="key-count">{row.isPartial ? `${row.count}+` : row.count}</span>
       ) : (
         <>
-          <span className="key-value mono">{showLine(stored.value)}</span>
+          <span className="key-value mono">
+            <ValuePreview stored={stored} revision={revision} />
+          </span>
           {stored.lease !== '' && (
             <span className="key-lease" title={`${words.keys.leaseOf} ${stored.lease}`}>
               {words.keys.leaseOf}
@@ -83,7 +94,7 @@ function Row({ row, place, stored, active, selected, style, onClick }: RowProps)
   );
 }
 
-export function KeyList({ isShort, rows, keys, selected, onSelect, onToggle }: KeyListProps): JSX.Element {
+export function KeyList({ isShort, rows, keys, revision, selected, onSelect, onToggle }: KeyListProps): JSX.Element {
   const words = useDataWords();
   const { writes } = useFlags();
   const { openMenu } = useActions();
@@ -172,6 +183,7 @@ export function KeyList({ isShort, rows, keys, selected, onSelect, onToggle }: K
               row={row}
               place={index}
               stored={row.index === undefined ? undefined : keys[row.index]}
+              revision={revision}
               active={index === at}
               selected={row.id === selected}
               style={{ top: index * height, height, paddingInlineStart: 6 + (row.level - 1) * 16 }}

@@ -26,6 +26,12 @@ export interface Answered {
   readonly error: string | undefined;
 }
 
+/** The keys in [key, rangeEnd). An empty `rangeEnd` selects `key` alone, and `\0` leaves the range open. */
+export interface KeyRange {
+  readonly key: Bytes;
+  readonly rangeEnd: Bytes;
+}
+
 /** Keys in [key, rangeEnd) of one member's store (a serializable KV.Range). */
 export interface RangeQuery {
   readonly type: 'range';
@@ -35,6 +41,8 @@ export interface RangeQuery {
   /** 0: the newest. */
   readonly revision: number;
   readonly limit: number;
+  /** Allows the source to omit the values. A real cluster also omits them from every long list. */
+  readonly keysOnly?: boolean | undefined;
 }
 
 export interface StoredKey {
@@ -43,6 +51,8 @@ export interface StoredKey {
   readonly value: Bytes;
   /** Bytes of the whole value. */
   readonly size: number;
+  /** Set if the value was not read: `value` and `size` are then empty. */
+  readonly isValueOmitted?: boolean;
   readonly createRevision: number;
   readonly modRevision: number;
   readonly version: number;
@@ -56,6 +66,8 @@ export interface RangeAnswer extends Answered {
   readonly compactRevision: number;
   readonly count: number;
   readonly keys: readonly StoredKey[];
+  /** The ranges that the user may read, if the answer had to be narrowed to them. */
+  readonly readable?: readonly KeyRange[] | undefined;
 }
 
 /** Bytes of one value that the page gets. */
@@ -69,6 +81,8 @@ export interface ChangesQuery {
   readonly rangeEnd: Bytes;
   /** Only below this main revision; 0: all. */
   readonly before: number;
+  /** Older revisions are not needed, so a source may skip them. */
+  readonly from?: number | undefined;
   readonly limit: number;
 }
 
@@ -132,7 +146,14 @@ export interface WatchersAnswer extends Answered {
 export interface LeasesQuery {
   readonly type: 'leases';
   readonly member: string;
+  /** The number of leases to skip. */
+  readonly offset?: number | undefined;
+  /** A new number makes the source discard the lists that it has cached. */
+  readonly asked?: number | undefined;
 }
+
+/** Keys listed for one lease. */
+export const LEASE_KEYS_MAX = 50;
 
 export interface LeaseRow {
   /** Hex. */
@@ -141,7 +162,10 @@ export interface LeaseRow {
   readonly ttl: number;
   /** When it ends, by this member; undefined on one that does not count (only the leader does). */
   readonly expiresAt: number | undefined;
+  /** At most {@link LEASE_KEYS_MAX}. */
   readonly keys: readonly Bytes[];
+  /** Undefined if the keys could not be read. */
+  readonly keyCount: number | undefined;
 }
 
 export interface LeasesAnswer extends Answered {
@@ -151,6 +175,10 @@ export interface LeasesAnswer extends Answered {
   readonly leases: readonly LeaseRow[];
   /** All that there are, where fewer are told. */
   readonly count?: number;
+  /** The offset of the next page; undefined on the last page. */
+  readonly next?: number | undefined;
+  /** Set if the list of leases, or the keys of one, may be out of date. */
+  readonly isCached?: boolean;
 }
 
 /** Users and roles (Auth.UserList, RoleGet, …). */
@@ -159,6 +187,8 @@ export interface AuthQuery {
   readonly member: string;
   /** Where asking leaves a trace in the cluster: with the same number the answer is the one that was given. */
   readonly asked?: number;
+  /** The number of users, and of roles, to skip. */
+  readonly offset?: number | undefined;
 }
 
 export interface RoleView {
@@ -172,6 +202,8 @@ export interface AuthAnswer extends Answered {
   readonly revision: number;
   readonly users: readonly { readonly name: string; readonly roles: readonly string[] }[];
   readonly roles: readonly RoleView[];
+  /** The offset of the next page; undefined on the last page. */
+  readonly next?: number | undefined;
 }
 
 /** The v2 tree (GET /v2/keys?recursive=true). */

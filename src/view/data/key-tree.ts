@@ -11,6 +11,8 @@ export interface KeyRow {
   readonly level: number;
   readonly index: number | undefined;
   readonly count: number;
+  /** The folder may have more keys on other pages. */
+  readonly isPartial: boolean;
   readonly open: boolean;
   /** Place among its siblings, from 1, and how many there are. */
   readonly place: number;
@@ -32,14 +34,18 @@ export function listRows(names: readonly string[]): readonly KeyRow[] {
     level: 1,
     index,
     count: 1,
+    isPartial: false,
     open: false,
     place: index + 1,
     siblings: names.length,
   }));
 }
 
-/** @param isOpen says of a folder's path (with its `/`) whether what is in it is shown */
-export function treeRows(names: readonly string[], isOpen: (path: string) => boolean): readonly KeyRow[] {
+/**
+ * @param isOpen says whether the folder with this path (including its `/`) is expanded
+ * @param edges names at which the list was cut off from its neighboring pages
+ */
+export function treeRows(names: readonly string[], isOpen: (path: string) => boolean, edges: readonly string[] = []): readonly KeyRow[] {
   const root = newFolder();
   names.forEach((name, index) => {
     let folder = root;
@@ -63,11 +69,12 @@ export function treeRows(names: readonly string[], isOpen: (path: string) => boo
     for (const [part, inner] of folder.folders) {
       const here = path + part;
       const open = isOpen(here);
-      rows.push({ id: `f${here}`, name: part, level, index: undefined, count: inner.count, open, place: ++place, siblings });
+      const isPartial = edges.some((name) => name.startsWith(here));
+      rows.push({ id: `f${here}`, name: part, level, index: undefined, count: inner.count, isPartial, open, place: ++place, siblings });
       if (open) walk(inner, here, level + 1);
     }
     for (const { name, index } of folder.keys)
-      rows.push({ id: `k${index}`, name, level, index, count: 1, open: false, place: ++place, siblings });
+      rows.push({ id: `k${index}`, name, level, index, count: 1, isPartial: false, open: false, place: ++place, siblings });
   };
   walk(root, '', 1);
   return rows;

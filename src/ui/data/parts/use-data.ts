@@ -31,49 +31,62 @@ const queryId = (query: DataQuery | undefined): string =>
         .join('\n');
 
 /**
- * The newest answer to a query, undefined before the first; asked again as the run goes on, one question at a time.
- * @param follows `store`: when a member's store or life changes; `time`: as time passes
+ * When a read is repeated: `store` when any member's store changes, `time` as time passes, and a number when that
+ * number changes. It is always repeated when a member restarts or compacts.
  */
-export function useData<Q extends DataQuery>(query: Q | undefined, follows: 'store' | 'time' = 'store'): AnswerTo<Q> | undefined {
+type Follows = 'store' | 'time' | number;
+
+/**
+ * Returns the newest result of `read`, which runs again as the cluster changes, one call at a time.
+ * @param id identifies the subject: results for a different one are not returned
+ * @param detail repeats the read when it changes, but keeps the previous result meanwhile
+ */
+export function useLive<T>(id: string, read: (() => Promise<T>) | undefined, follows: Follows, detail = 0): T | undefined {
   const { source } = usePage().playground;
-  const [answer, setAnswer] = useState<{ readonly id: string; readonly answer: AnswerTo<Q> }>();
-  const id = queryId(query);
+  const [result, setResult] = useState<{ readonly id: string; readonly value: T }>();
+  const isActive = read !== undefined;
   const version = useView(({ frame }) => {
-    if (frame === undefined) return '';
-    const stores = frame.members.map((m) => `${m.revision}.${m.compactRevision}.${m.life}.${m.incarnation}.${m.role}`).join(' ');
-    return `${frame.run.generation} ${frame.looking} ${stores} ${follows === 'time' ? frame.now : ''}`;
+    if (frame === undefined || !isActive) return '';
+    const members = frame.members.map((m) => `${m.compactRevision}.${m.life}.${m.incarnation}`).join(' ');
+    const changes = typeof follows === 'number' ? follows : frame.members.map((m) => `${m.revision}.${m.role}`).join(' ');
+    return `${frame.run.generation} ${frame.looking} ${members} ${changes} ${follows === 'time' ? frame.now : ''}`;
   });
-  const latest = useRef({ query, wanted: '', busy: false, askedAt: 0 });
+  const latest = useRef({ id, read, wanted: '', busy: false, askedAt: 0 });
   useEffect(() => {
-    latest.current.query = query;
+    latest.current.id = id;
+    latest.current.read = read;
   });
   useEffect(() => {
     const state = latest.current;
-    const wanted = `${id} ${version}`;
-    state.wanted = wanted;
+    state.wanted = `${id} ${version} ${detail} ${isActive}`;
     const ask = (): void => {
-      const now = state.query;
-      if (now === undefined || state.busy) return;
-      const about = state.wanted;
+      if (state.read === undefined || state.busy) return;
+      const { id: subject, wanted } = state;
       state.busy = true;
       state.askedAt = performance.now();
-      source
-        .ask(now)
-        .then((found) => {
-          setAnswer({ id: queryId(now), answer: found });
+      state
+        .read()
+        .then((value) => {
+          setResult({ id: subject, value });
         })
         .catch(() => undefined) // The engine's failure has its own banner.
         .finally(() => {
           state.busy = false;
-          if (state.wanted !== about) setTimeout(ask, Math.max(0, state.askedAt + AGAIN_MS - performance.now()));
+          if (state.wanted !== wanted) setTimeout(ask, Math.max(0, state.askedAt + AGAIN_MS - performance.now()));
         });
     };
     const timer = setTimeout(ask, Math.max(0, state.askedAt + AGAIN_MS - performance.now()));
     return () => {
       clearTimeout(timer);
     };
-  }, [source, id, version]);
-  return answer?.id === id ? answer.answer : undefined;
+  }, [source, id, version, detail, isActive]);
+  return isActive && result?.id === id ? result.value : undefined;
+}
+
+/** Returns the newest answer to a query, or undefined before the first. */
+export function useData<Q extends DataQuery>(query: Q | undefined, follows: Follows = 'store'): AnswerTo<Q> | undefined {
+  const { source } = usePage().playground;
+  return useLive(queryId(query), query === undefined ? undefined : () => source.ask(query), follows);
 }
 
 /** What the source of the views can do beyond etcd's own calls. */

@@ -1,68 +1,112 @@
 /** The keys of one member's store, as a tree or a list, with search; one of them in full, and a form for new ones. */
 
 import { useMemo, useState, type JSX } from 'react';
-import { byteId, showBytes } from '#view/data/byte-text.ts';
-import type { StoredKey } from '#view/data/data.ts';
+import { equalBytes, toHex } from '#kernel/bytes.ts';
+import { shellWord, showBytes } from '#view/data/byte-text.ts';
+import type { KeyRange, StoredKey } from '#view/data/data.ts';
+import { includesBytes, isOpenEnd } from '#view/data/key-range.ts';
 import { listRows, treeRows, type KeyRow } from '#view/data/key-tree.ts';
 import { outputText } from '#store/terminal/terminal-history.ts';
 import { KeyDetail } from '#ui/data/KeyDetail.tsx';
 import { KeyList } from '#ui/data/KeyList.tsx';
+import { countText, KeyPager, Permissions, ScanControls } from '#ui/data/KeyPaging.tsx';
 import { MemberSelect } from '#ui/data/parts/MemberSelect.tsx';
 import { PutForm } from '#ui/data/parts/PutForm.tsx';
 import { parseQuorumRead } from '#ui/data/parts/quorum-read.ts';
 import { RunLine } from '#ui/data/parts/RunLine.tsx';
 import { ChoiceField, TextField } from '#ui/data/parts/TextField.tsx';
-import { useData, useDataMember, useDataWords, useFlags, useLines } from '#ui/data/parts/use-data.ts';
+import { useDataWords, useFlags, useLines } from '#ui/data/parts/use-data.ts';
+import { useKeySearch } from '#ui/data/parts/use-key-search.ts';
+import { useCurrentKey } from '#ui/data/parts/use-keys.ts';
 import { useView } from '#ui/hooks/playground-context.ts';
 
-const ALL = Uint8Array.of(0);
-const KEYS_MAX = 5000;
+const NONE: readonly StoredKey[] = [];
 type Reading = 'serializable' | 'linearizable';
 
 /** Folders of a small tree are open at first. */
 const OPEN_UP_TO = 60;
 
+const rowId = ({ key }: StoredKey): string => `k${toHex(key)}`;
+
+/** Returns the arguments of an `etcdctl get` that reads a range. */
+function getArguments({ key, rangeEnd }: KeyRange, flags: readonly string[]): readonly string[] {
+  if (!isOpenEnd(rangeEnd)) return [...flags, '--', shellWord(key), shellWord(rangeEnd)];
+  return equalBytes(key, rangeEnd) ? ["''", '--prefix', ...flags] : ['--from-key', ...flags, '--', shellWord(key)];
+}
+
+interface RowOptions {
+  readonly isTree: boolean;
+  readonly isExpanded: boolean;
+  /** Whether other pages come before and after these keys. */
+  readonly hasPrevious: boolean;
+  readonly hasNext: boolean;
+}
+
 function useRows(
   keys: readonly StoredKey[],
-  search: string,
-  isTree: boolean,
+  { isTree, isExpanded, hasPrevious, hasNext }: RowOptions,
 ): readonly [readonly KeyRow[], (path: string, open: boolean) => void] {
   const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
-  const names = useMemo(() => keys.map(({ key }) => showBytes(key)), [keys]);
   const rows = useMemo(() => {
-    const all = names.map((name, index) => ({ name, index }));
-    const needle = search.trim();
-    const found = needle === '' ? all : all.filter(({ name }) => name.includes(needle));
-    const shown = found.map(({ name }) => name);
-    const made = isTree ? treeRows(shown, (path) => toggled.get(path) ?? (names.length <= OPEN_UP_TO || needle !== '')) : listRows(shown);
-    // Back from places among what was found to places among the keys.
+    const names = keys.map(({ key }) => showBytes(key));
+    const edges = [...(hasPrevious ? names.slice(0, 1) : []), ...(hasNext ? names.slice(-1) : [])];
+    const made = isTree
+      ? treeRows(names, (path) => toggled.get(path) ?? (names.length <= OPEN_UP_TO || isExpanded), edges)
+      : listRows(names);
     return made.map((row) => {
-      if (row.index === undefined) return row;
-      const index = found[row.index]?.index ?? row.index;
-      return { ...row, index, id: `k${names[index] ?? ''}` };
+      const stored = row.index === undefined ? undefined : keys[row.index];
+      return stored === undefined ? row : { ...row, id: rowId(stored) };
     });
-  }, [names, search, isTree, toggled]);
+  }, [keys, isTree, isExpanded, hasPrevious, hasNext, toggled]);
   const toggle = (path: string, open: boolean): void => {
     setToggled((old) => new Map(old).set(path, open));
   };
   return [rows, toggle];
 }
 
+function LayoutSwitch({ isTree, onChange }: { readonly isTree: boolean; readonly onChange: (isTree: boolean) => void }): JSX.Element {
+  const words = useDataWords();
+  return (
+    <div className="segment" role="group" aria-label={words.keys.names} title={words.keys.treeExplained}>
+      {[true, false].map((tree) => (
+        <button
+          key={String(tree)}
+          type="button"
+          className="button"
+          aria-pressed={isTree === tree}
+          onClick={() => {
+            onChange(tree);
+          }}
+        >
+          {tree ? words.keys.tree : words.keys.list}
+        </button>
+      ))}
+    </div>
+  );
+}
+
 export function KeysView(): JSX.Element {
   const words = useDataWords();
-  const { writes } = useFlags();
-  const member = useDataMember();
+  const { writes, internals } = useFlags();
   const { etcdctl, run, last } = useLines('keys');
   const [reading, setReading] = useState<Reading>('serializable');
-  const [asked, setAsked] = useState(0);
-  const [search, setSearch] = useState('');
+  const [asked, setAsked] = useState({ id: 0, range: '' });
+  const [typedPrefix, setPrefix] = useState('');
+  const [typedSearch, setSearch] = useState('');
   const [isTree, setTree] = useState(true);
   const [selected, setSelected] = useState<StoredKey>();
   const [isNew, setNew] = useState(false);
-  const answer = useData(
-    member === undefined ? undefined : { type: 'range', member: member.name, key: ALL, rangeEnd: ALL, revision: 0, limit: KEYS_MAX },
+  const isQuorum = reading === 'linearizable';
+  const { search, needle, pageSize, unsearched, isPartial, searchesServer, pages, scanner } = useKeySearch(
+    typedPrefix,
+    typedSearch,
+    !isQuorum,
   );
-  const quorumRun = useView(({ data }) => data.runs.find((one) => one.id === asked));
+  const scan = scanner?.scan;
+  const { page } = pages;
+  const rangeId = `${toHex(pages.range.key)} ${toHex(pages.range.rangeEnd)}`;
+
+  const quorumRun = useView(({ data }) => data.runs.find((one) => one.id === asked.id && asked.range === rangeId));
   const confirmed = useMemo(
     () =>
       quorumRun === undefined || quorumRun.output.busy || quorumRun.output.code !== 0
@@ -70,20 +114,27 @@ export function KeysView(): JSX.Element {
         : parseQuorumRead(outputText(quorumRun.output)),
     [quorumRun],
   );
-  const isQuorum = reading === 'linearizable';
-  const none: readonly StoredKey[] = useMemo(() => [], []);
-  const keys = isQuorum ? (confirmed?.keys ?? none) : (answer?.keys ?? none);
-  const [rows, toggle] = useRows(keys, search, isTree);
+  const confirmedKeys = useMemo(() => confirmed?.keys.map((kv) => ({ ...kv, isValueOmitted: !internals })), [confirmed, internals]);
+  const listed = isQuorum ? confirmedKeys : (scan?.matches ?? (page?.error === undefined ? page?.keys : undefined));
+  const keys = useMemo(
+    () => (needle.length === 0 ? listed : listed?.filter(({ key }) => includesBytes(key, needle))) ?? NONE,
+    [listed, needle],
+  );
+  const hasPrevious = pages.cursors.current !== undefined;
+  const hasNext = (scan ?? page)?.next !== undefined;
+  const isNarrowed = search !== '' || typedPrefix !== '';
+  const [rows, toggle] = useRows(keys, { isTree, isExpanded: isNarrowed || hasPrevious, hasPrevious, hasNext });
   const askQuorum = (): void => {
-    setAsked(run(etcdctl('get', "''", '--prefix', `--limit=${KEYS_MAX}`, '-w', 'json')));
+    const flags = [`--limit=${pageSize}`, ...(internals ? [] : ['--keys-only']), '-w', 'json'];
+    setAsked({ id: run(etcdctl('get', ...getArguments(pages.range, flags))), range: rangeId });
   };
-  const chosen = selected === undefined ? undefined : (keys.find(({ key }) => byteId(key) === byteId(selected.key)) ?? selected);
-  const isGone =
-    selected !== undefined &&
-    answer !== undefined &&
-    answer.error === undefined &&
-    !keys.some(({ key }) => byteId(key) === byteId(selected.key));
-  const shownRun = last !== undefined && last.id === asked ? undefined : last;
+  const revision = isQuorum ? (confirmed?.revision ?? 0) : 0;
+  const current = useCurrentKey(selected?.key);
+  const confirmedKey = isQuorum && selected !== undefined ? keys.find(({ key }) => equalBytes(key, selected.key)) : undefined;
+  const chosen = confirmedKey ?? current ?? selected;
+  const shownRun = last !== undefined && last.id === asked.id ? undefined : last;
+  const isStoreEmpty = listed?.length === 0 && !isNarrowed && !isPartial;
+  const emptyText = isNarrowed && !hasPrevious && !hasNext ? words.keys.noMatch : words.keys.emptyPage;
   return (
     <div className="data-view">
       <div className="fields fields-wrap fields-asked">
@@ -120,23 +171,14 @@ export function KeysView(): JSX.Element {
           </button>
         </div>
       )}
-      <div className="fields">
-        <TextField label={words.keys.search} value={search} onChange={setSearch} />
-        <div className="segment" role="group" aria-label={words.keys.names} title={words.keys.treeExplained}>
-          {[true, false].map((tree) => (
-            <button
-              key={String(tree)}
-              type="button"
-              className="button"
-              aria-pressed={isTree === tree}
-              onClick={() => {
-                setTree(tree);
-              }}
-            >
-              {tree ? words.keys.tree : words.keys.list}
-            </button>
-          ))}
+      {(!internals || isPartial || typedPrefix !== '') && (
+        <div className="fields">
+          <TextField label={words.keys.prefix} value={typedPrefix} onChange={setPrefix} />
         </div>
+      )}
+      <div className="fields">
+        <TextField label={words.keys.search} value={typedSearch} onChange={setSearch} />
+        <LayoutSwitch isTree={isTree} onChange={setTree} />
         {writes && (
           <button
             type="button"
@@ -158,21 +200,23 @@ export function KeysView(): JSX.Element {
           }}
         />
       )}
-      {!isQuorum && answer?.error !== undefined && <p className="data-error">{answer.error}</p>}
-      {!isQuorum && answer !== undefined && answer.error === undefined && (
+      {!isQuorum && page?.error !== undefined && <p className="data-error">{page.error}</p>}
+      <Permissions page={unsearched?.readable === undefined ? page : unsearched} />
+      {scanner !== undefined && <ScanControls scanner={scanner} text={search} />}
+      {!isQuorum && page !== undefined && page.error === undefined && (
         <p className="quiet" role="status">
-          {search.trim() === ''
-            ? words.keys.count(answer.count, answer.revision)
-            : words.keys.found(rows.filter(({ index }) => index !== undefined).length)}
-          {answer.count > answer.keys.length && ` ${words.keys.more(answer.keys.length)}`}
+          {search === '' || (searchesServer && (hasPrevious || hasNext)) ? countText(page, pages, words) : words.keys.found(keys.length)}
         </p>
       )}
+      {scan === undefined && <KeyPager pages={pages} />}
       {rows.length > 0 ? (
         <KeyList
+          key={rangeId}
           isShort={chosen !== undefined}
           rows={rows}
           keys={keys}
-          selected={chosen === undefined ? undefined : `k${showBytes(chosen.key)}`}
+          revision={revision}
+          selected={chosen === undefined ? undefined : rowId(chosen)}
           onSelect={(row) => {
             setSelected(row.index === undefined ? undefined : keys[row.index]);
           }}
@@ -181,11 +225,10 @@ export function KeysView(): JSX.Element {
           }}
         />
       ) : (
-        (isQuorum ? confirmed !== undefined : answer !== undefined && answer.error === undefined) && (
-          <p className="empty">{keys.length > 0 ? words.keys.noMatch : writes ? words.keys.empty : words.keys.none}</p>
-        )
+        listed !== undefined &&
+        scan === undefined && <p className="empty">{isStoreEmpty ? (writes ? words.keys.empty : words.keys.none) : emptyText}</p>
       )}
-      {writes && keys.length === 0 && !isNew && answer !== undefined && answer.error === undefined && !isQuorum && (
+      {writes && isStoreEmpty && !isNew && !isQuorum && (
         <button
           type="button"
           className="button button-strong data-start"
@@ -198,9 +241,10 @@ export function KeysView(): JSX.Element {
       )}
       {chosen !== undefined && (
         <KeyDetail
-          key={byteId(chosen.key)}
+          key={rowId(chosen)}
           stored={chosen}
-          isGone={isGone}
+          revision={confirmedKey === undefined ? 0 : revision}
+          isGone={current === null}
           onClose={() => {
             setSelected(undefined);
           }}

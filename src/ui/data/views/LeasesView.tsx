@@ -5,6 +5,7 @@ import { showBytes } from '#view/data/byte-text.ts';
 import type { LeaseRow } from '#view/data/data.ts';
 import { Fold } from '#ui/data/parts/Fold.tsx';
 import { MemberSelect } from '#ui/data/parts/MemberSelect.tsx';
+import { Pager, useCursors } from '#ui/data/parts/Pager.tsx';
 import { PutForm } from '#ui/data/parts/PutForm.tsx';
 import { RunLine } from '#ui/data/parts/RunLine.tsx';
 import { TextField } from '#ui/data/parts/TextField.tsx';
@@ -51,7 +52,7 @@ function Lease({ lease, onPut }: { readonly lease: LeaseRow; readonly onPut: () 
     <li className="lease">
       <div className="watcher-head">
         <strong className="mono">{lease.id}</strong>
-        <span className="quiet">{words.leases.keys(lease.keys.length)}</span>
+        <span className="quiet">{lease.keyCount === undefined ? words.leases.keysUnknown : words.leases.keys(lease.keyCount)}</span>
       </div>
       {lease.expiresAt === undefined ? (
         <p className="quiet">{words.leases.granted(lease.ttl)}</p>
@@ -59,6 +60,7 @@ function Lease({ lease, onPut }: { readonly lease: LeaseRow; readonly onPut: () 
         <Countdown lease={{ ...lease, expiresAt: lease.expiresAt }} />
       )}
       {lease.keys.length > 0 && <p className="mono lease-keys">{lease.keys.map(showBytes).join('  ')}</p>}
+      {(lease.keyCount ?? 0) > lease.keys.length && <p className="quiet">{words.leases.someKeys(lease.keys.length)}</p>}
       {writes && (
         <div className="choice">
           {button(words.leases.once, etcdctl('lease', 'keep-alive', '--once', lease.id))}
@@ -82,7 +84,12 @@ export function LeasesView(): JSX.Element {
   const leader = useView(({ frame }) => (frame?.headline.type === 'leader' ? frame.headline.leader : ''));
   const [ttl, setTtl] = useState('30');
   const [putting, setPutting] = useState<string>();
-  const answer = useData(member === undefined ? undefined : { type: 'leases', member: member.name }, 'time');
+  const cursors = useCursors<number>();
+  const [asked, setAsked] = useState(Date.now);
+  const answer = useData(
+    member === undefined ? undefined : { type: 'leases', member: member.name, offset: cursors.current ?? 0, asked },
+    'time',
+  );
   const line = etcdctl('lease', 'grant', ttl);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -102,12 +109,25 @@ export function LeasesView(): JSX.Element {
             : words.leases.notCounting(answer.member, leader === answer.member ? '' : leader)}
         </p>
       )}
-      {answer?.error === undefined && answer?.leases.length === 0 && (
-        <p className="empty">{writes ? words.leases.none : words.leases.noneThere}</p>
-      )}
+      {answer?.error === undefined && answer?.count === 0 && <p className="empty">{writes ? words.leases.none : words.leases.noneThere}</p>}
       {answer?.count !== undefined && answer.count > answer.leases.length && (
         <p className="quiet">{words.leases.some(answer.leases.length, answer.count)}</p>
       )}
+      {answer?.isCached === true && (
+        <p className="quiet">
+          {words.leases.cached}{' '}
+          <button
+            type="button"
+            className="link-button"
+            onClick={() => {
+              setAsked(Date.now());
+            }}
+          >
+            {words.keys.readAgain}
+          </button>
+        </p>
+      )}
+      <Pager cursors={cursors} next={answer?.next} />
       <ul className="watchers" aria-label={words.views.leases}>
         {answer?.leases.map((lease) => (
           <Lease

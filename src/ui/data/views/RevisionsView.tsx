@@ -1,21 +1,28 @@
 /** The whole store at any revision, what that revision changed, and the part that compaction removed. */
 
-import { useMemo, useState, type JSX } from 'react';
-import { byteId, showBytes, showLine } from '#view/data/byte-text.ts';
+import { useRef, useState, type JSX } from 'react';
+import { byteId, showBytes } from '#view/data/byte-text.ts';
 import type { StoredChange } from '#view/data/data.ts';
 import { revisionTrack, type RevisionMark } from '#viz/data/revision-track.ts';
 import { RevisionTrackDrawing } from '#viz/data/RevisionTrackDrawing.tsx';
+import { ValuePreview } from '#ui/data/KeyList.tsx';
+import { countText, KeyPager, Permissions } from '#ui/data/KeyPaging.tsx';
 import { MemberSelect } from '#ui/data/parts/MemberSelect.tsx';
 import { RunLine } from '#ui/data/parts/RunLine.tsx';
 import { TextField } from '#ui/data/parts/TextField.tsx';
-import { useData, useDataMember, useDataWords, useFlags, useLines } from '#ui/data/parts/use-data.ts';
+import { useData, useDataMember, useDataWords, useFlags, useLines, useLive } from '#ui/data/parts/use-data.ts';
+import { useKeyPages } from '#ui/data/parts/use-keys.ts';
 import { ValueDiff } from '#ui/data/parts/ValueDiff.tsx';
+import { usePage } from '#ui/hooks/playground-context.ts';
 import { useSize } from '#ui/hooks/use-size.ts';
 import { TableHead } from '#ui/TableHead.tsx';
 
-const ALL = Uint8Array.of(0);
+const ALL = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
 const MARKS_MAX = 1000;
-const KEYS_MAX = 300;
+const PAGE = 50;
+const CHANGES_MAX = 100;
+/** To report an old revision's changes, etcd reads every later change too, so further back the user has to ask. */
+const RECENT_REVISIONS = 100;
 const TRACK_PX = 34;
 
 function marksOf(changes: readonly StoredChange[]): readonly RevisionMark[] {
@@ -27,10 +34,61 @@ function marksOf(changes: readonly StoredChange[]): readonly RevisionMark[] {
   return [...byRevision.values()];
 }
 
+interface Marks {
+  readonly member: string;
+  readonly marks: readonly RevisionMark[];
+  /** The newest revision that has been read. */
+  readonly revision: number;
+  readonly compactRevision: number;
+}
+
+/** Returns a mark for each recent revision. A real cluster is asked for each revision only once. */
+function useMarks(member: string | undefined): Marks | undefined {
+  const { source } = usePage().playground;
+  const last = useRef<Marks>(undefined);
+  const read = async (name: string): Promise<Marks | undefined> => {
+    const known = !source.flags.internals && last.current?.member === name ? last.current : undefined;
+    const answer = await source.ask({
+      type: 'changes',
+      member: name,
+      ...ALL,
+      before: 0,
+      from: (known?.revision ?? 0) + 1,
+      limit: MARKS_MAX,
+    });
+    if (answer.error !== undefined) return known;
+    const marks = [...marksOf(answer.changes), ...(known?.marks ?? [])].slice(0, MARKS_MAX);
+    const compactRevision = Math.max(answer.compactRevision, known?.compactRevision ?? 0);
+    last.current = { member: name, marks, revision: answer.revision, compactRevision };
+    return last.current;
+  };
+  return useLive(member ?? '', member === undefined ? undefined : () => read(member), 'store');
+}
+
+function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }): JSX.Element {
+  const words = useDataWords();
+  return (
+    <>
+      <ul className="changes">
+        {changes.slice(0, CHANGES_MAX).map((change, i) => (
+          <li key={i}>
+            <span className={`change-kind ${change.tombstone ? 'change-delete' : 'change-put'}`}>
+              {change.tombstone ? `− ${words.revisions.deleted}` : `+ ${words.revisions.put}`}
+            </span>
+            <strong className="mono">{showBytes(change.key)}</strong>
+            <ValueDiff before={change.before} after={change.tombstone ? undefined : change.value} />
+          </li>
+        ))}
+      </ul>
+      {changes.length > CHANGES_MAX && <p className="quiet">{words.revisions.someChanges(CHANGES_MAX)}</p>}
+    </>
+  );
+}
+
 export function RevisionsView(): JSX.Element {
   const words = useDataWords();
   const member = useDataMember();
-  const { writes } = useFlags();
+  const { writes, internals } = useFlags();
   const { etcdctl, run, last } = useLines('revisions');
   const [wanted, setWanted] = useState<number>();
   const [typed, setTyped] = useState('');
@@ -38,16 +96,18 @@ export function RevisionsView(): JSX.Element {
   const newest = member?.revision ?? 1;
   const revision = wanted ?? newest;
   const name = member?.name;
-  const history = useData(
-    name === undefined ? undefined : { type: 'changes', member: name, key: ALL, rangeEnd: ALL, before: 0, limit: MARKS_MAX },
-  );
-  const store = useData(
-    name === undefined ? undefined : { type: 'range', member: name, key: ALL, rangeEnd: ALL, revision, limit: KEYS_MAX },
-  );
+  const history = useMarks(name);
+  const pages = useKeyPages(ALL, PAGE, revision);
+  const store = pages.page;
+  const [requested, setRequested] = useState<number>();
+  const isCostly = !internals && newest - revision > RECENT_REVISIONS && requested !== revision;
   const changed = useData(
-    name === undefined ? undefined : { type: 'changes', member: name, key: ALL, rangeEnd: ALL, before: revision + 1, limit: 100 },
+    name === undefined || isCostly
+      ? undefined
+      : { type: 'changes', member: name, ...ALL, before: revision + 1, from: revision, limit: CHANGES_MAX + 1 },
+    Math.min(revision, newest),
   );
-  const marks = useMemo(() => marksOf(history?.changes ?? []), [history]);
+  const marks = history?.marks ?? [];
   // Some sources tell it only with the changes.
   const compact = Math.max(store?.compactRevision ?? 0, history?.compactRevision ?? 0);
   const track = revisionTrack({ newest, compact, shown: revision, marks, width: Math.max(120, width), height: TRACK_PX });
@@ -132,24 +192,34 @@ export function RevisionsView(): JSX.Element {
       {store !== undefined && store.error === undefined && (
         <>
           <h3>{words.revisions.changes(revision)}</h3>
-          {here.length === 0 && <p className="empty">{words.revisions.noChanges}</p>}
-          <ul className="changes">
-            {here.map((change, i) => (
-              <li key={i}>
-                <span className={`change-kind ${change.tombstone ? 'change-delete' : 'change-put'}`}>
-                  {change.tombstone ? `− ${words.revisions.deleted}` : `+ ${words.revisions.put}`}
-                </span>
-                <strong className="mono">{showBytes(change.key)}</strong>
-                <ValueDiff before={change.before} after={change.tombstone ? undefined : change.value} />
-              </li>
-            ))}
-          </ul>
+          {isCostly && (
+            <div className="data-note">
+              <p>{words.revisions.costly}</p>
+              <button
+                type="button"
+                className="button"
+                onClick={() => {
+                  setRequested(revision);
+                }}
+              >
+                {words.revisions.readChanges}
+              </button>
+            </div>
+          )}
+          {changed?.error !== undefined && <p className="data-error">{changed.error}</p>}
+          {changed !== undefined && changed.error === undefined && here.length === 0 && (
+            <p className="empty">{words.revisions.noChanges}</p>
+          )}
+          <ChangeList changes={here} />
           <h3>{words.revisions.whole(revision)}</h3>
+          <Permissions page={store} />
           {store.keys.length === 0 ? (
-            <p className="empty">{words.revisions.empty}</p>
+            <p className="empty">
+              {store.next === undefined && pages.cursors.current === undefined ? words.revisions.empty : words.keys.emptyPage}
+            </p>
           ) : (
             <table className="table">
-              <caption>{words.keys.count(store.count, revision)}</caption>
+              <caption>{countText(store, pages, words)}</caption>
               <TableHead columns={[words.keys.key, words.keys.value, words.keys.modified]} />
               <tbody>
                 {store.keys.map((kv) => (
@@ -158,14 +228,16 @@ export function RevisionsView(): JSX.Element {
                       {kv.modRevision === revision && <span aria-hidden="true">• </span>}
                       {showBytes(kv.key)}
                     </th>
-                    <td className="mono">{showLine(kv.value)}</td>
+                    <td className="mono">
+                      <ValuePreview stored={kv} revision={store.readAt} />
+                    </td>
                     <td className="mono">{kv.modRevision}</td>
                   </tr>
                 ))}
               </tbody>
             </table>
           )}
-          {store.count > store.keys.length && <p className="quiet">{words.keys.more(store.keys.length)}</p>}
+          <KeyPager pages={pages} />
           {writes && (
             <div>
               <button

@@ -6,6 +6,7 @@ import type { AuthAnswer, AuthQuery, RoleView } from '#view/data/data.ts';
 import { utf8 } from '#kernel/bytes.ts';
 import { MemberSelect } from '#ui/data/parts/MemberSelect.tsx';
 import { rangeText } from '#ui/data/parts/range-text.ts';
+import { Pager, useCursors } from '#ui/data/parts/Pager.tsx';
 import { RunLine } from '#ui/data/parts/RunLine.tsx';
 import { CheckField, ChoiceField, TextField } from '#ui/data/parts/TextField.tsx';
 import { useData, useDataMember, useDataWords, useFlags, useLines } from '#ui/data/parts/use-data.ts';
@@ -202,7 +203,8 @@ export function UsersView(): JSX.Element {
   const [as, setAs] = useState('');
   const { run } = useAuthLines(as);
   const { last } = useLines('users');
-  const auth = useData(query.query, 'time');
+  const cursors = useCursors<number>();
+  const auth = useData(query.query && { ...query.query, offset: cursors.current ?? 0 }, 'time');
   return (
     <div className="data-view scroll">
       <p className="quiet">{words.users.explained}</p>
@@ -238,6 +240,7 @@ export function UsersView(): JSX.Element {
             )}
           </div>
           <RunLine run={last} />
+          <Pager cursors={cursors} next={auth.next} />
           <Users auth={auth} as={as} />
         </>
       )}
