@@ -27,6 +27,8 @@ import { MemberPorts } from '#server/ports/member-ports.ts';
 import { WallClock } from '#server/wall-clock.ts';
 
 export interface HeadlessSetup {
+  /** Called with each command of the run, even if the run is too long to be recorded. */
+  readonly onCommand?: (command: WorldCommand) => void;
   /** The scenario file, '' for none. */
   readonly text: string;
   readonly cluster: RunOptionsInput;
@@ -177,6 +179,7 @@ export class HeadlessCluster {
             this.#clients.listener.call(client, number, event, at);
           },
           member,
+          submitted: (command) => this.#setup.onCommand?.(command),
           exited: (process, code) => this.#clients.listener.exited(process, code),
         },
         violations: this.#seen.names,
@@ -206,6 +209,8 @@ export class HeadlessCluster {
   }
 
   #begin(world: World): void {
+    // A run that was loaded from a file has its commands from the start.
+    for (const { command } of world.spec().commands) this.#setup.onCommand?.(command);
     const isFirst = this.#world === undefined;
     this.#earlierViolations.push(...this.#seen.names());
     this.#instants = 0;

@@ -2,7 +2,8 @@
  * What concerns storage, links and failures, with the choices that there are: one at a time, in the place of the hint.
  */
 
-import { useEffect, useState, type JSX } from 'react';
+import { useEffect, useMemo, useState, type JSX } from 'react';
+import { sensitiveInRunFile } from '#store/run-file-content.ts';
 import type { NoticeState } from '#store/state.ts';
 import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
 
@@ -10,6 +11,7 @@ function CopyReport({ report }: { readonly report: string }): JSX.Element {
   const words = useWords();
   const { copy } = useActions();
   const [copied, setCopied] = useState(false);
+  const isSensitive = useMemo(() => sensitiveInRunFile(report).length > 0, [report]);
   return (
     <button
       type="button"
@@ -18,7 +20,7 @@ function CopyReport({ report }: { readonly report: string }): JSX.Element {
         void copy(report).then(setCopied);
       }}
     >
-      {copied ? words.notices.copied : words.notices.copyReport}
+      {copied ? words.notices.copied : isSensitive ? words.notices.copySensitiveReport : words.notices.copyReport}
     </button>
   );
 }

@@ -400,6 +400,7 @@ export const chinese: Catalogue = {
     startOver: '重新开始',
     bringBack: (back) => (back ? '前往另一个集群' : '恢复先前的集群'),
     goBackTo: (branch) => `前往分支 ${branch}`,
+    copySensitiveReport: '复制报告（含凭据或真实数据）',
     copyReport: '复制报告',
     copied: '已复制',
     dismiss: '知道了',

@@ -427,6 +427,7 @@ export const english = {
     bringBack: (back: boolean): string => (back ? 'Go to the other cluster' : 'Bring the earlier cluster back'),
     goBackTo: (branch: number): string => `Go to branch ${branch}`,
     copyReport: 'Copy the report',
+    copySensitiveReport: 'Copy the report (contains credentials or real data)',
     copied: 'Copied',
     dismiss: 'Dismiss',
     update: 'A newer version of this page is here. Reload to use it: your cluster will be where you left it.',

@@ -44,6 +44,20 @@ function script(name: string, text: string): string {
 const PUT = `fetch(process.env.ETCDCTL_ENDPOINTS + '/v3/kv/put', { method: 'POST', body: '{"key":"YQ=="}' }).then(() => process.exit(3))`;
 const WAIT = 'setInterval(() => {}, 1000)';
 
+describe.each(['--save', '--trace'])('the file of %s', (flag) => {
+  const file = (): string => join(folder, 'exported');
+
+  it('comes with a warning if a client sent a password', async () => {
+    await run(flag, file(), '--', process.execPath, '-e', PUT.replace('kv/put', 'auth/authenticate'));
+    expect(said).toContain(`Warning: ${file()} contains credentials`);
+  });
+
+  it('comes without a warning after an ordinary request', async () => {
+    await run(flag, file(), '--', process.execPath, '-e', PUT);
+    expect(said).not.toContain('Warning');
+  });
+});
+
 describe('the exit code of a headless cluster', () => {
   it('is that of the command, and the run is saved with what the command did', async () => {
     const saved = join(folder, 'saved.play');

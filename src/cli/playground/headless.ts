@@ -9,6 +9,7 @@ import { onInterruption } from '#cli/playground/interruption.ts';
 import { reportRun } from '#cli/playground/run-report.ts';
 import { FILE_BYTES_MAX } from '#files/problem.ts';
 import { readScript } from '#files/script.ts';
+import { SensitiveContent, sensitiveWarning } from '#files/sensitive-content.ts';
 import { HOST_PORTS_MAX, hostPortsFrom } from '#kernel/text/host-ports.ts';
 import type { HeadlessArguments } from '#server/arguments.ts';
 import { freeClientPort } from '#server/ports/free-ports.ts';
@@ -64,7 +65,10 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
   const descriptor = given.trace === undefined ? undefined : openSync(given.trace, 'w');
   // What the command beside it prints stands alone on standard output.
   const print = (said: string): void => void (given.command.length > 0 ? process.stderr : process.stdout).write(said);
+  const exports = [given.trace, given.save].filter((file) => file !== undefined);
+  const sensitive = new SensitiveContent();
   const cluster = new HeadlessCluster({
+    ...(exports.length === 0 ? {} : { onCommand: (command) => sensitive.add(command) }),
     text,
     ...ports,
     print,
@@ -110,6 +114,7 @@ export async function runHeadless(given: HeadlessArguments): Promise<number> {
     isOver = true;
     await beside?.end();
     await interruption.dispose();
+    if (sensitive.found.length > 0) for (const file of exports.filter(existsSync)) console.error(sensitiveWarning(file, sensitive.found));
     if (descriptor !== undefined) closeSync(descriptor);
   }
 }

@@ -59,7 +59,7 @@ export interface ScenarioSetup {
     text: string,
   ) => { readonly type: 'ok'; readonly spec: RunSpec } | { readonly type: 'error'; readonly message: string };
   /** Hears of clients' calls and processes. */
-  readonly listener?: Pick<WorldListener, 'call' | 'member' | 'exited'>;
+  readonly listener?: Pick<WorldListener, 'call' | 'member' | 'exited' | 'submitted'>;
   /** Properties that checks found violated, for conditions. */
   readonly violations?: () => readonly string[];
   /** Answers `play possible`. */

@@ -14,6 +14,7 @@ import { readScript } from '#files/script.ts';
 import type { FileAnswer, PlainFileRequest } from '#ctl/file-request.ts';
 import { makeCerts } from '#sim/shell/certs-line.ts';
 import { whyUnreadable } from '#sim/scenario/limits.ts';
+import { sensitiveContent, sensitiveWarning } from '#files/sensitive-content.ts';
 import { runScript } from '#sim/world/script.ts';
 import { Condition } from '#sim/conditions/condition.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
@@ -111,7 +112,10 @@ function* script(place: PlayPlace): Task<number, JobWait> {
   const text = runScript(world);
   const problem = world.isRecorded ? whyUnreadable(text) : 'it was not recorded in full';
   yield* place.say(problem !== undefined, problem === undefined ? text : `play: this run cannot be written as a scenario: ${problem}\n`);
-  return problem === undefined ? 0 : FAILED;
+  if (problem !== undefined) return FAILED;
+  const sensitive = sensitiveContent(world.spec().commands);
+  if (sensitive.length > 0) yield* place.say(true, `${sensitiveWarning('this script', sensitive)}\n`);
+  return 0;
 }
 
 function* load(path: string, place: PlayPlace): Task<number, JobWait> {

@@ -4,6 +4,7 @@
  */
 
 import type { CallEvent, ProgramRegistry } from '#ctl/program.ts';
+import type { WorldCommand } from '#ctl/world-command.ts';
 import { present } from '#kernel/assert.ts';
 import { simTime, type NodeId, type SimTime } from '#kernel/brand.ts';
 import type { Bytes } from '#kernel/bytes.ts';
@@ -41,6 +42,8 @@ export interface WorldListener {
   exited?(process: string, code: number): void;
   /** Something happened on a client's call; `number` is the client's own of the call. */
   call?(client: ClientActor, number: number, event: ClientCallEvent, at: SimTime): void;
+  /** A command was accepted. */
+  submitted?(command: WorldCommand): void;
   /** A recorded command did not fit the world when its time came (a made-up link): it was left out. */
   refused?(at: SimTime, message: string): void;
   /**

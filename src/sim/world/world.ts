@@ -240,6 +240,7 @@ export class World {
     this.#foreseen = [];
     const at = this.#commandTime();
     this.#commands.push({ at, command });
+    this.#core.listener.submitted?.(command);
     return { type: 'ok', at: simTime(at) };
   }
 

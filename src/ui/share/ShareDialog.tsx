@@ -9,11 +9,13 @@ import { QrCode } from '#ui/share/QrCode.tsx';
 import { QR_TEXT_MAX } from '#view/shared-run.ts';
 import { LessonLink } from '#ui/share/LessonLink.tsx';
 import { OpenFileButton } from '#ui/share/OpenFile.tsx';
+import { SensitiveWarning } from '#ui/share/SensitiveWarning.tsx';
 import { saveFile } from '#ui/share/save-file.ts';
 import { clientName } from '#ui/member/client-name.ts';
 import { concerns } from '#viz/stage/flights-of-selection.ts';
 import { mermaidText } from '#viz/mermaid-text.ts';
 import { shivizText } from '#viz/shiviz-text.ts';
+import { sensitiveInRunFile } from '#store/run-file-content.ts';
 import type { SharedRun } from '#store/actions/tools.ts';
 import type { History } from '#view/history.ts';
 import '#ui/share/share.css';
@@ -62,9 +64,8 @@ function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Ele
   );
 }
 
-function FilesPart({ shared, act }: { readonly shared: SharedRun; readonly act: (work: () => Promise<void>) => void }): JSX.Element {
+function FilesPart({ shared, onSaveTrace }: { readonly shared: SharedRun; readonly onSaveTrace: () => void }): JSX.Element {
   const words = useWords();
-  const { traceJson } = useActions();
   return (
     <section>
       <h3>{words.share.files}</h3>
@@ -72,11 +73,7 @@ function FilesPart({ shared, act }: { readonly shared: SharedRun; readonly act: 
         <button type="button" className="button" onClick={() => saveFile('run.json', shared.file, 'application/json')}>
           {words.share.saveRun}
         </button>
-        <button
-          type="button"
-          className="button"
-          onClick={() => act(async () => saveFile('trace.json', await traceJson(), 'application/json'))}
-        >
+        <button type="button" className="button" onClick={onSaveTrace}>
           {words.share.saveTrace}
         </button>
         <OpenFileButton />
@@ -164,7 +161,7 @@ function EmbedPart({ address, copy }: { readonly address: string; readonly copy:
 
 export function ShareDialog(): JSX.Element {
   const words = useWords();
-  const { copy: copyText, sharedRun, show } = useActions();
+  const { copy: copyText, sharedRun, show, traceJson } = useActions();
   const generation = useView((state) => state.frame?.run.generation);
   const [shared, setShared] = useState<SharedRun>();
   const [said, setSaid] = useState<Said>({ type: 'none' });
@@ -178,6 +175,13 @@ export function ShareDialog(): JSX.Element {
   };
   const copy = (text: string): void => {
     void copyText(text).then((done) => setSaid(done ? { type: 'copied' } : { type: 'failed', reason: text }));
+  };
+  const saveTrace = async (known: SharedRun): Promise<void> => {
+    const trace = await traceJson();
+    // The run goes on behind the dialog, so a client may have sent credentials since it was opened.
+    const latest = await sharedRun(playing);
+    if (sensitiveInRunFile(latest.file).length > sensitiveInRunFile(known.file).length) setShared(latest);
+    else saveFile('trace.json', trace, 'application/json');
   };
   useEffect(() => {
     let wanted = true;
@@ -196,10 +200,11 @@ export function ShareDialog(): JSX.Element {
   return (
     <Dialog title={words.share.title}>
       <div className="share">
+        {shared !== undefined && <SensitiveWarning file={shared.file} />}
         <LessonLink copy={copy} />
         {shared?.address !== undefined && <LinkPart address={shared.address} playing={playing} onPlaying={setPlaying} copy={copy} />}
         {shared !== undefined && shared.address === undefined && <p className="share-note">{words.share.linkTooLong(shared.length)}</p>}
-        {shared !== undefined && <FilesPart shared={shared} act={act} />}
+        {shared !== undefined && <FilesPart shared={shared} onSaveTrace={() => act(() => saveTrace(shared))} />}
         <p>
           <button type="button" className="button" onClick={() => show('scenarios')}>
             {words.scenarios.more}

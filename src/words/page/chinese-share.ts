@@ -4,6 +4,11 @@ import type { englishShare } from '#words/page/english-share.ts';
 
 export const chineseShare: typeof englishShare = {
   title: '分享本次运行',
+  sensitive: {
+    credentials: '本次运行包含凭据（密码、令牌或私钥）。',
+    'real-data': '本次运行包含来自真实集群的键和值。',
+  },
+  notEncrypted: '链接、二维码、嵌入代码和文件都未加密，任何收到的人都能读取这些数据。',
   link: '链接',
   linkExplained: '种子、选项和到此为止的每条命令都在链接里。打开后停在同一时刻，不会向任何服务器发送内容。',
   opens: '打开之后',

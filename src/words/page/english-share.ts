@@ -2,6 +2,11 @@
 
 export const englishShare = {
   title: 'Share this run',
+  sensitive: {
+    credentials: 'This run contains credentials (passwords, tokens or private keys).',
+    'real-data': 'This run contains keys and values from a real cluster.',
+  },
+  notEncrypted: 'Links, QR codes, embeds and files are not encrypted. Anyone who receives one can read this data.',
   link: 'A link',
   linkExplained:
     'The link itself holds the seed, the options and every command up to now. It opens at this moment, and nothing is sent to any server.',
