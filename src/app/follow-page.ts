@@ -3,8 +3,8 @@ import { wordsOf } from '#ui/hooks/playground-context.ts';
 
 export const DARK_SYSTEM = window.matchMedia('(prefers-color-scheme: dark)');
 
-/** Keeps the document's language, title and theme with the state, and the theme with the system's. */
-export function followPage({ store, actions }: Playground, listening: AddEventListenerOptions = {}): void {
+/** Keeps the document's language, title and theme with the state, the theme with the system's, and the state with other tabs. */
+export function followPage({ store, actions, readStorage }: Playground, listening: AddEventListenerOptions = {}): void {
   const apply = (): void => {
     const { language, theme, mode } = store.getState();
     document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
@@ -14,6 +14,11 @@ export function followPage({ store, actions }: Playground, listening: AddEventLi
   };
   apply();
   DARK_SYSTEM.addEventListener('change', ({ matches }) => actions.setSystemTheme(matches ? 'dark' : 'light'), listening);
+  const onStorage = ({ key }: StorageEvent): void => {
+    // Other sites may share the origin. The key is null when the storage was cleared.
+    if (key === null || key.startsWith('etcd-playground')) readStorage();
+  };
+  window.addEventListener('storage', onStorage, listening);
   store.subscribe((state, before) => {
     if (state.language !== before.language || state.theme !== before.theme || state.mode !== before.mode) apply();
   });

@@ -8,9 +8,9 @@ import type { DataSource } from '#view/data/data.ts';
 import { createActions, type Actions } from '#store/actions/actions.ts';
 import type { Environment, Tools } from '#store/actions/tools.ts';
 import { simulatedSource } from '#store/actions/data-actions.ts';
-import { mergeProgress, readProgress, writeProgress } from '#store/saved/course-progress.ts';
-import { mergeChanges } from '#store/saved/merge-changes.ts';
-import { languageFor, readPreferences, writePreferences } from '#store/saved/preferences.ts';
+import { readProgress } from '#store/saved/course-progress.ts';
+import { languageFor, readPreferences } from '#store/saved/preferences.ts';
+import { syncWithStorage } from '#store/saved/sync.ts';
 import { followRelated } from '#store/actions/related-events.ts';
 import { firstState, type PlaygroundState } from '#store/state.ts';
 import { withClick } from '#store/terminal/terminal-tabs.ts';
@@ -23,6 +23,8 @@ export interface Playground {
   readonly actions: Actions;
   /** Where the data views read from. */
   readonly source: DataSource;
+  /** Shows what another tab has stored. */
+  readonly readStorage: () => void;
 }
 
 function createTools(env: Environment): Tools {
@@ -61,11 +63,7 @@ function createTools(env: Environment): Tools {
 export function createPlayground(env: Environment): Playground {
   const tools = createTools(env);
   const { store, clock } = tools;
-  store.subscribe((state, before) => {
-    if (state.preferences !== before.preferences)
-      writePreferences(env.storage, mergeChanges(readPreferences(env.storage), before.preferences, state.preferences));
-    if (state.course !== before.course) writeProgress(env.storage, mergeProgress(readProgress(env.storage), before.course, state.course));
-  });
+  const readStorage = syncWithStorage(store, env.storage);
   followRelated(tools);
-  return { store, clock, actions: createActions(tools), source: simulatedSource(env.conductor) };
+  return { store, clock, actions: createActions(tools), source: simulatedSource(env.conductor), readStorage };
 }

@@ -4,7 +4,7 @@ import type { MenuTarget, PageMode, PlaygroundState } from '#store/state.ts';
 import { FILE_BYTES_MAX, LOG_BYTES_MAX } from '#files/problem.ts';
 import type { Unopened } from '#view/shared-run.ts';
 import type { Tools } from '#store/actions/tools.ts';
-import { NO_PROGRESS } from '#store/saved/course-progress.ts';
+import { NO_PROGRESS, writeProgress } from '#store/saved/course-progress.ts';
 import { isProgressFile, joinProgress, readProgressFile } from '#store/saved/progress-file.ts';
 import { incidentActions } from '#store/actions/incident-actions.ts';
 import { historyActions } from '#store/actions/history-actions.ts';
@@ -149,9 +149,11 @@ export function pageActions(tools: Tools) {
     },
     copy: env.copy,
     deleteStored: () => {
-      forgetPreferences(env.storage);
       const preferences = readPreferences(undefined);
       store.setState({ preferences, course: NO_PROGRESS, dialog: undefined, notices: [], requests: [], terminals: FIRST_TABS });
+      // After the change of state, which is itself stored.
+      forgetPreferences(env.storage);
+      writeProgress(env.storage, NO_PROGRESS);
       send(env.conductor.deleteStored());
     },
   };

@@ -32,6 +32,34 @@ describe('two tabs', () => {
     expect(Object.keys(readProgress(storage).lessons)).toEqual(['c']);
   });
 
+  it("show each other's progress, language and theme, but keep their own panels", () => {
+    const { first, second } = twoTabs();
+    reach(second, 'a', 5, true);
+    second.actions.prefer({ theme: 'dark', language: 'zh', terminal: true });
+    const stored = new Map(first.stored);
+    first.readStorage();
+    const course = { lessons: { a: { done: true } } };
+    expect(first.store.getState()).toMatchObject({ course, theme: 'dark', language: 'zh', preferences: { terminal: false } });
+    expect(first.stored).toEqual(stored);
+  });
+
+  it("keep each other's milestones and panel sizes", () => {
+    const { storage, first, second } = twoTabs();
+    first.actions.prefer({ seen: ['put'], sizes: { side: 400, log: 0, terminal: 0 } });
+    second.actions.prefer({ seen: ['pause'], sizes: { side: 0, log: 100, terminal: 0 } });
+    expect(readPreferences(storage).seen.toSorted()).toEqual(['pause', 'put']);
+    expect(readPreferences(storage).sizes).toEqual({ side: 400, log: 100, terminal: 0 });
+  });
+
+  it('leave nothing in the storage when one of them deletes all data', () => {
+    const { first, second } = twoTabs();
+    reach(second, 'a', 1);
+    first.actions.setTheme('dark');
+    first.actions.deleteStored();
+    second.readStorage();
+    expect([...first.stored.keys()]).toEqual([]);
+  });
+
   it("keep each other's preferences", () => {
     const { storage, first, second } = twoTabs();
     second.actions.setTheme('dark');
