@@ -50,6 +50,50 @@ test.describe('the built site', () => {
     await new Playground(page).waitForLeader();
   });
 
+  test('loads a dialog and a lesson without a network during the first visit', async ({ page }) => {
+    const playground = new Playground(page);
+    await playground.open();
+    await playground.pause();
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    await playground.goOffline();
+    await page.getByRole('button', { name: 'Course', exact: true }).click();
+    await page.getByRole('dialog').getByRole('listitem').first().getByRole('button').click();
+    await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+  });
+
+  test('deletes its own stored data, and none of another site or deployment on the origin', async ({ page }) => {
+    const playground = new Playground(page);
+    await page.goto('./');
+    await page.evaluate(async () => {
+      await (await caches.open('etcd-playground-0123456789abcdef')).put('/fork/offline.js', new Response(''));
+      localStorage.setItem('other', '1');
+      for (const name of ['real-clusters', 'etcd-playground/real-clusters']) {
+        const request = indexedDB.open(name);
+        await new Promise((resolve) => request.addEventListener('success', resolve));
+        request.result.close();
+      }
+    });
+    await playground.pause();
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    await page.getByRole('button', { name: 'Help, legend and keys' }).click();
+    await page.getByRole('button', { name: 'Delete all stored data' }).click();
+    await playground.begin(async () => page.getByRole('button', { name: 'Really delete?' }).click());
+    const stored = async () => ({
+      caches: await caches.keys(),
+      databases: (await indexedDB.databases()).map(({ name = '' }) => name).toSorted(),
+      workers: (await navigator.serviceWorker.getRegistrations()).length,
+      other: localStorage.getItem('other'),
+    });
+    await expect
+      .poll(() => page.evaluate(stored))
+      .toEqual({
+        caches: ['etcd-playground-0123456789abcdef'],
+        databases: ['etcd-playground/main', 'real-clusters'],
+        workers: 0,
+        other: '1',
+      });
+  });
+
   test('opens the third-party licenses from the help, even without a network', async ({ page, context }) => {
     await page.goto('./');
     await page.evaluate(async () => navigator.serviceWorker.ready.then((registration) => registration.active?.state));

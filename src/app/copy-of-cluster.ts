@@ -4,7 +4,7 @@
 
 import type { Playground } from '#store/playground.ts';
 
-const KEPT = 'copy-of-cluster';
+const KEPT = 'etcd-playground.copy-of-cluster';
 /** Of the file, where something is said about it. */
 const NAME = 'copy.play';
 

@@ -4,7 +4,7 @@
  * in it.
  */
 
-import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import { deleteDB, openDB, type DBSchema, type IDBPDatabase } from 'idb';
 
 import type { RealCluster } from '#view/attached.ts';
 import { SAMPLES_MAX, type SampleStore, type Sample } from '#ui/attached/seen-tape.ts';
@@ -14,7 +14,9 @@ import { SAMPLES_MAX, type SampleStore, type Sample } from '#ui/attached/seen-ta
  * the older samples.
  */
 const FORM = 1;
-const NAME = 'real-clusters';
+const NAME = 'etcd-playground/real-clusters';
+/** Used by earlier releases. Another site on the same origin could have a database of this name. */
+const OLD_NAME = 'real-clusters';
 const STORE = 'samples';
 /** What was seen of a cluster that nobody looks at any more goes after a week. */
 const OLD_MILLIS = 7 * 86_400_000;
@@ -27,6 +29,32 @@ interface Samples extends DBSchema {
   readonly samples: { readonly key: [string, number]; readonly value: Stored; readonly indexes: { readonly at: number } };
 }
 
+/** Returns the samples of an earlier release; undefined if there is no such database or it belongs to another site. */
+async function readOldSamples(): Promise<readonly Stored[] | undefined> {
+  // Opening a database would create it.
+  if (!(await indexedDB.databases()).some(({ name }) => name === OLD_NAME)) return undefined;
+  const old = await openDB<Samples>(OLD_NAME);
+  try {
+    const isOurs = Array.from(old.objectStoreNames).join() === STORE && String(old.transaction(STORE).store.keyPath) === 'addresses,at';
+    return isOurs ? await old.getAll(STORE) : undefined;
+  } finally {
+    old.close();
+  }
+}
+
+async function moveOldSamples(database: IDBPDatabase<Samples>): Promise<void> {
+  const samples = await readOldSamples();
+  if (samples === undefined) return;
+  const { store, done } = database.transaction(STORE, 'readwrite');
+  await Promise.all([...samples.map((sample) => store.put(sample)), done]);
+  await deleteDB(OLD_NAME);
+}
+
+export async function deleteSamples(): Promise<void> {
+  await deleteDB(NAME);
+  if ((await readOldSamples()) !== undefined) await deleteDB(OLD_NAME);
+}
+
 async function open(): Promise<IDBPDatabase<Samples>> {
   const database = await openDB<Samples>(NAME, FORM, {
     upgrade: (made) => {
@@ -35,6 +63,8 @@ async function open(): Promise<IDBPDatabase<Samples>> {
     },
     blocking: () => database.close(), // a newer page wants another form
   });
+  // If this fails, the old samples stay where they are until the next visit.
+  await moveOldSamples(database).catch(() => undefined);
   return database;
 }
 

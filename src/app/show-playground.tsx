@@ -22,6 +22,7 @@ import { lessonFiles } from '#app/lesson-files.ts';
 import { carryClients } from '#app/outside-clients.ts';
 import { localPreferences } from '#app/local-preferences.ts';
 import { keepRunInTab, runOfTab } from '#app/run-of-tab.ts';
+import { deleteSiteData } from '#app/site-data.ts';
 
 /** One for all: a reaction of each playground to the pending promise would keep them in memory. */
 let tellLoss = (_reason: string): void => undefined;
@@ -65,10 +66,12 @@ export function showPlayground(place: HTMLElement): void {
   const parameters = new URLSearchParams(location.search);
   const secret = parameters.get('clients');
   const clientPort = secret === null ? undefined : Number(parameters.get('client-port')) || DEFAULT_HOST_PORT;
+  const scope = parameters.get('scope') ?? '';
   const playground = createPlayground({
     clientPort,
     conductor,
     storage: localPreferences(),
+    deleteSiteData: scope === '' ? deleteSiteData : undefined,
     languages: navigator.languages,
     prefersDark: DARK_SYSTEM.matches,
     judgeDrawing: until(signal, judgeDrawing),
@@ -100,7 +103,7 @@ export function showPlayground(place: HTMLElement): void {
   const fragment = embedded ? linked : (runOfTab() ?? linked);
   if (!embedded) keepRunInTab(playground, signal);
   beginWithCopy(playground);
-  playground.actions.open({ fragment, scope: parameters.get('scope') ?? '', forgets: embedded });
+  playground.actions.open({ fragment, scope, forgets: embedded });
   const motion = reducedMotion();
   if (motion.matches) playground.actions.setReducedMotion(true);
   motion.addEventListener('change', ({ matches }) => playground.actions.setReducedMotion(matches), { signal });

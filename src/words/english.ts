@@ -450,7 +450,8 @@ export const english = {
     keysTitle: 'Keys',
     notices: 'Third-party licenses',
     deleteStored: 'Delete all stored data',
-    deleteExplained: 'The cluster and the settings that this page keeps in your browser.',
+    deleteExplained:
+      'The cluster, settings, course progress, history of real clusters and offline copy that this page keeps in your browser.',
     deleteConfirm: 'Really delete?',
     close: 'Close',
     storage: { browser: 'Nobody else can read them.', memory: 'The current cluster is in memory only.' },

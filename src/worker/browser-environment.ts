@@ -69,13 +69,6 @@ async function openStorage(scope: string, ended: AbortSignal): Promise<Storage> 
   }
 }
 
-async function deleteStored(scope: string): Promise<void> {
-  await removeRecords(folderOf(scope));
-  if (scope !== '') return;
-  // Other sites may share the origin, as all of an owner's GitHub Pages do. The prefix is set in tools/vite/offline.ts.
-  for (const name of await caches.keys()) if (name.startsWith('etcd-playground-')) await caches.delete(name);
-}
-
 const newWorker = (): WorkerPort => workerPort(new Worker(new URL('./node-worker.ts', import.meta.url), { type: 'module' }));
 
 /** What runs as soon as everybody else had a turn. A timer would take 4 ms for that. */
@@ -128,7 +121,7 @@ export const browserEnvironment = (ended: AbortSignal): Environment => ({
   loadCommands,
   memberKind: ETCD_KIND,
   openStorage: (scope) => openStorage(scope, ended),
-  deleteStored,
+  deleteStored: (scope) => removeRecords(folderOf(scope)),
   newSeed: () => {
     const [word = 1] = crypto.getRandomValues(new Uint32Array(1));
     return word % 1_000_000;

@@ -10,6 +10,9 @@ import type { Plugin, ResolvedConfig } from 'vite';
  * The worker's text names all files and a hash over their content, so any change to the site is a new worker. A new
  * worker waits until the tabs of the old one are closed; until then a tab keeps the files that it began with, and pages
  * are asked from the network first, so an update is never held back by the cache.
+ *
+ * The first worker claims the open page, so that lazily loaded parts work offline during the first visit. That is safe
+ * even if the page is of another version: a file that is not in the cache is fetched as before.
  */
 export function offline(): Plugin {
   let config: ResolvedConfig | undefined;
@@ -106,18 +109,25 @@ addEventListener('install', (event) => {
   event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll(FILES.map((name) => new Request(name, { cache: 'reload' })))));
 });
 
+// Another deployment may share the origin and the prefix. An empty cache is left over from a failed installation.
+async function deleteOldCaches() {
+  for (const name of await caches.keys()) {
+    if (!name.startsWith(PREFIX) || name === CACHE) continue;
+    const cache = await caches.open(name);
+    if ((await cache.match('./offline.js')) !== undefined || (await cache.keys()).length === 0) await caches.delete(name);
+  }
+}
+
 addEventListener('activate', (event) => {
-  event.waitUntil(
-    caches.keys().then((keys) => Promise.all(keys.filter((key) => key.startsWith(PREFIX) && key !== CACHE).map((key) => caches.delete(key)))),
-  );
+  event.waitUntil(Promise.all([deleteOldCaches(), clients.claim()]));
 });
 
 addEventListener('fetch', (event) => {
   const { request } = event;
-  if (request.method !== 'GET' || new URL(request.url).origin !== location.origin) return;
-  const stored = () => caches.open(CACHE).then((cache) => cache.match(request, { ignoreSearch: true }));
+  if (request.method !== 'GET' || !request.url.startsWith(registration.scope)) return;
+  const stored = () => caches.match(request, { cacheName: CACHE, ignoreSearch: true });
   if (request.mode === 'navigate') {
-    const page = () => stored().then((found) => found ?? caches.open(CACHE).then((cache) => cache.match('./')));
+    const page = () => stored().then((found) => found ?? caches.match('./', { cacheName: CACHE }));
     event.respondWith(fetch(request).catch(() => page().then((found) => found ?? Response.error())));
   } else {
     event.respondWith(stored().then((found) => found ?? fetch(request)));

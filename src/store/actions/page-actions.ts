@@ -154,7 +154,7 @@ export function pageActions(tools: Tools) {
       // After the change of state, which is itself stored.
       forgetPreferences(env.storage);
       writeProgress(env.storage, NO_PROGRESS);
-      send(env.conductor.deleteStored());
+      send(Promise.all([env.conductor.deleteStored(), env.deleteSiteData?.()]));
     },
   };
 }

@@ -43,6 +43,8 @@ export interface Environment {
     onProgress: (part: number) => void,
   ) => { readonly answer: Promise<DecidedAnswer>; readonly end: () => void };
   readonly storage: PreferenceStorage | undefined;
+  /** Deletes the offline copy of the site and the samples of real clusters. */
+  readonly deleteSiteData?: (() => Promise<void>) | undefined;
   readonly languages: readonly string[];
   readonly prefersDark: boolean;
   readonly lessons: LessonFiles;
