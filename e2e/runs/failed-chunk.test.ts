@@ -10,7 +10,7 @@ test('the page keeps working when a dialog and a panel fail to load, and a reloa
 
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog.getByRole('alert')).toContainText('could not be displayed');
+  await expect(dialog.getByRole('alert')).toContainText('could not be loaded');
   await dialog.getByRole('button', { name: 'Close' }).click();
   await page.getByRole('button', { name: 'Help, legend and keys' }).click();
   await expect(dialog).toContainText('Legend');
@@ -18,10 +18,50 @@ test('the page keeps working when a dialog and a panel fail to load, and a reloa
 
   await playground.openPanel('Terminal');
   const message = page.getByRole('main').getByRole('alert');
-  await expect(message).toContainText('could not be displayed');
+  await expect(message).toContainText('could not be loaded');
   await expect(await playground.request('put', 'a', { value: '1' })).toContainText('OK');
 
   await page.unroute(missing);
   await message.getByRole('button', { name: 'Reload' }).click();
   await expect(playground.terminal).toBeVisible();
+});
+
+for (const [part, file] of [
+  ['its text', '03-first-election'],
+  ['its code in the worker', 'open-lesson'],
+] as const) {
+  test(`a lesson offers a reload when ${part} fails to load`, FRESH_BROWSER, async ({ page }) => {
+    const missing = `**/assets/${file}-*.js`;
+    await page.route(missing, (route) => route.fulfill({ status: 404 }));
+    await page.goto('./?lesson=03-first-election');
+    await expect(page.getByRole('alert')).toContainText('could not be loaded');
+    await page.unroute(missing);
+    await page.getByRole('button', { name: 'Reload' }).click();
+    await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+  });
+}
+
+for (const [part, file, address] of [
+  ['the engine', 'calls', './'],
+  ['the page of a real cluster', 'attached', './?attached=x'],
+] as const) {
+  test(`a reload is offered when ${part} fails to load`, FRESH_BROWSER, async ({ page }) => {
+    await page.route(`**/assets/${file}-*.js`, (route) => route.fulfill({ status: 404 }));
+    await page.goto(address);
+    await expect(page.getByRole('alert').getByRole('button', { name: 'Reload' })).toBeVisible();
+  });
+}
+
+test('a rendering error stays within its panel, which can be tried again', FRESH_BROWSER, async ({ page }) => {
+  const broken = `export function Terminal() { if (!document.body.dataset.fixed) throw new Error('broken'); return 'It works again.'; }`;
+  await page.route('**/assets/Terminal-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: broken }));
+  const playground = new Playground(page);
+  await playground.open();
+  await playground.openPanel('Details');
+  await playground.openPanel('Terminal');
+  await expect(page.getByRole('alert')).toContainText('could not be displayed');
+  await expect(page.getByRole('tabpanel')).toBeVisible();
+  await page.evaluate(() => (document.body.dataset['fixed'] = 'yes'));
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(page.getByText('It works again.')).toBeVisible();
 });

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { findings } from '../support/access.ts';
 import { expect, Playground, test } from '../support/playground.ts';
-import { standingLink } from '../support/standing-link.ts';
+import { etcdctlAt, standingLink } from '../support/standing-link.ts';
 
 /** Clicks, and reads the file that the page saves. */
 async function savedBy(page: Page, button: string): Promise<{ readonly name: string; readonly bytes: Buffer }> {
@@ -133,4 +133,20 @@ test('a reload keeps a run from a link with its bookmarks, and a scenario that w
   await expect(panel).toContainText('The leader is about to die.', { timeout: 60_000 });
   await page.reload();
   await expect(panel).toContainText('The leader is about to die.', { timeout: 60_000 });
+});
+
+test('the Share dialog warns about credentials only if the run has some', async ({ playground, page }) => {
+  const warning = page.getByRole('dialog').getByRole('alert');
+  const shareAfter = async (...words: readonly string[]): Promise<void> => {
+    const spec = { ...newRunSpec(1, defaultRunOptions()), commands: [etcdctlAt(4_000_000, ...words)] };
+    await page.goto('about:blank');
+    await playground.open(standingLink(spec, 5_000_000, {}));
+    await page.getByRole('button', { name: 'Share' }).click();
+    await expect(page.getByRole('button', { name: 'Copy the link' })).toBeVisible();
+  };
+  await shareAfter('put', 'a', '1');
+  await expect(warning).toBeHidden();
+  await shareAfter('user', 'add', 'alice:pw');
+  await expect(warning).toContainText('This run contains credentials');
+  expect(await findings(page)).toEqual([]);
 });

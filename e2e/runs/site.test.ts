@@ -52,11 +52,11 @@ test.describe('the built site', () => {
 
   test('loads a dialog and a lesson without a network during the first visit', async ({ page }) => {
     const playground = new Playground(page);
-    await playground.open();
+    await page.goto('./?lesson=none');
     await playground.pause();
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
     await playground.goOffline();
-    await page.getByRole('button', { name: 'Course', exact: true }).click();
+    await page.getByRole('button', { name: 'Show all lessons' }).click();
     await page.getByRole('dialog').getByRole('listitem').first().getByRole('button').click();
     await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
   });

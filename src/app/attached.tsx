@@ -20,6 +20,7 @@ import { createPlayground, type Playground } from '#store/playground.ts';
 import { AttachedPage } from '#ui/attached/AttachedPage.tsx';
 import { realFrame } from '#ui/attached/real-frame.ts';
 import { realSource } from '#ui/attached/real-source.ts';
+import { ErrorBoundary } from '#ui/ErrorBoundary.tsx';
 import { createFrameTicker } from '#ui/hooks/frame-ticker.ts';
 import { PlaygroundContext } from '#ui/hooks/playground-context.ts';
 import { openCopy } from '#app/copy-of-cluster.ts';
@@ -84,7 +85,9 @@ export function openRealPage(element: HTMLElement): RealPage {
   const render = (content: JSX.Element): void =>
     root.render(
       <StrictMode>
-        <PlaygroundContext value={{ playground, ticker }}>{content}</PlaygroundContext>
+        <PlaygroundContext value={{ playground, ticker }}>
+          <ErrorBoundary>{content}</ErrorBoundary>
+        </PlaygroundContext>
       </StrictMode>,
     );
   followPage(playground);

@@ -4,14 +4,22 @@
  */
 
 import type { Playground } from '#store/playground.ts';
+import { numberParameter } from '#app/link-parameters.ts';
 
 /** Opens what the address names, and keeps it up to date from then on. */
 export function followLessonAddress({ store, actions }: Playground): void {
   const parameters = new URLSearchParams(location.search);
   const name = parameters.get('lesson');
-  if (name !== null) actions.openLesson(name, Math.max(0, Number.parseInt(parameters.get('beat') ?? '1', 10) - 1) || 0);
+  const beat = numberParameter(parameters, 'beat') ?? 1;
+  if (name !== null) actions.openLesson(name, beat - 1);
+  let isFirst = true;
   store.subscribe(({ lesson }, before) => {
     if (lesson === before.lesson) return;
+    const isBeyondEnd = isFirst && lesson?.name === name && beat > lesson.beats;
+    isFirst = false;
+    if (isBeyondEnd) actions.setBadParameter({ name: 'beat', value: `${beat}`, problem: 'step' });
+    // The user has found a lesson after all.
+    else if (lesson !== undefined && lesson.name !== name) actions.setBadParameter(undefined);
     const address = new URL(location.href);
     address.searchParams.delete('lesson');
     address.searchParams.delete('beat');

@@ -1,8 +1,12 @@
 /** The page's entry: shows what the address asks for. */
 
 import { createRoot } from 'react-dom/client';
+import { languageFor, readPreferences } from '#store/saved/preferences.ts';
+import { FailureMessage } from '#ui/ErrorBoundary.tsx';
+import { wordsOf } from '#ui/hooks/playground-context.ts';
 import { engine } from '#app/engine.ts';
 import { DARK_SYSTEM } from '#app/follow-page.ts';
+import { localPreferences } from '#app/local-preferences.ts';
 import { showPlayground } from '#app/show-playground.tsx';
 import '#app/styles.ts';
 
@@ -19,6 +23,13 @@ function endWhileKept(end: () => void): void {
   });
 }
 
+/** There is no store yet, so the language is read here. */
+function showLoadFailure(root: HTMLElement): void {
+  const words = wordsOf(readPreferences(localPreferences()).language ?? languageFor(navigator.languages)).failedPart;
+  document.documentElement.dataset['theme'] = DARK_SYSTEM.matches ? 'dark' : 'light';
+  createRoot(root).render(<FailureMessage words={words} />);
+}
+
 function main(): void {
   // An older browser has been told what it would take (public/old-browser.js).
   if (document.getElementById('old-browser')?.hidden === false) return;
@@ -28,7 +39,10 @@ function main(): void {
   const attached = parameters.get('attached');
   if (attached !== null) {
     engine.close();
-    void import('#app/attached.tsx').then(({ showAttached }) => showAttached(root, attached));
+    void import('#app/attached.tsx').then(
+      ({ showAttached }) => showAttached(root, attached),
+      () => showLoadFailure(root),
+    );
     return;
   }
   endWhileKept(engine.close);

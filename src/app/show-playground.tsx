@@ -5,6 +5,7 @@ import { createRoot } from 'react-dom/client';
 import { DEFAULT_HOST_PORT } from '#kernel/text/host-ports.ts';
 import { createPlayground } from '#store/playground.ts';
 import { App } from '#ui/App.tsx';
+import { ErrorBoundary } from '#ui/ErrorBoundary.tsx';
 import { createFrameTicker, reducedMotion } from '#ui/hooks/frame-ticker.ts';
 import { PlaygroundContext } from '#ui/hooks/playground-context.ts';
 import { findDecision } from '#worker/questions/find-decision.ts';
@@ -19,6 +20,7 @@ import { engine } from '#app/engine.ts';
 import { DARK_SYSTEM, followPage } from '#app/follow-page.ts';
 import { followLessonAddress } from '#app/lesson-address.ts';
 import { lessonFiles } from '#app/lesson-files.ts';
+import { clientPortOf, findBadParameter } from '#app/link-parameters.ts';
 import { carryClients } from '#app/outside-clients.ts';
 import { localPreferences } from '#app/local-preferences.ts';
 import { keepRunInTab, runOfTab } from '#app/run-of-tab.ts';
@@ -65,7 +67,7 @@ export function showPlayground(place: HTMLElement): void {
   const conductor = openConductor(engine, signal);
   const parameters = new URLSearchParams(location.search);
   const secret = parameters.get('clients');
-  const clientPort = secret === null ? undefined : Number(parameters.get('client-port')) || DEFAULT_HOST_PORT;
+  const clientPort = secret === null ? undefined : (clientPortOf(parameters) ?? DEFAULT_HOST_PORT);
   const scope = parameters.get('scope') ?? '';
   const playground = createPlayground({
     clientPort,
@@ -94,7 +96,9 @@ export function showPlayground(place: HTMLElement): void {
   root.render(
     <StrictMode>
       <PlaygroundContext value={context}>
-        <App />
+        <ErrorBoundary>
+          <App />
+        </ErrorBoundary>
       </PlaygroundContext>
     </StrictMode>,
   );
@@ -107,6 +111,7 @@ export function showPlayground(place: HTMLElement): void {
   const motion = reducedMotion();
   if (motion.matches) playground.actions.setReducedMotion(true);
   motion.addEventListener('change', ({ matches }) => playground.actions.setReducedMotion(matches), { signal });
+  playground.actions.setBadParameter(findBadParameter(location));
   followLessonAddress(playground);
   const hasClients = secret === null ? () => false : carryClients(conductor, secret, clientPort);
   const update = (): void => playground.actions.setUpdateReady(true);
@@ -117,10 +122,10 @@ export function showPlayground(place: HTMLElement): void {
   const tellVisible = (): void => playground.actions.setVisible(document.visibilityState === 'visible' || hasClients());
   document.addEventListener('visibilitychange', tellVisible, { signal });
   const openLink = (): void => {
-    const { phase, updateReady } = playground.store.getState();
+    const { phase, updateReady, loadFailed } = playground.store.getState();
     shown.abort();
-    // The engine may be lost, still opening its storage, outdated, or connected to client ports.
-    if (phase !== 'ready' || updateReady || secret !== null) return location.reload();
+    // The engine may be lost, still opening its storage, outdated, incomplete, or connected to client ports.
+    if (phase !== 'ready' || updateReady || loadFailed || secret !== null) return location.reload();
     root.unmount();
     showPlayground(place);
   };

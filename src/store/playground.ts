@@ -6,12 +6,14 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { DataSource } from '#view/data/data.ts';
 import { createActions, type Actions } from '#store/actions/actions.ts';
-import type { Environment, Tools } from '#store/actions/tools.ts';
+import type { Environment, LessonFiles, Tools } from '#store/actions/tools.ts';
 import { simulatedSource } from '#store/actions/data-actions.ts';
 import { readProgress } from '#store/saved/course-progress.ts';
 import { languageFor, readPreferences } from '#store/saved/preferences.ts';
 import { syncWithStorage } from '#store/saved/sync.ts';
 import { followRelated } from '#store/actions/related-events.ts';
+import { queueCalls } from '#store/call-queue.ts';
+import { isLoadFailure } from '#store/load-failure.ts';
 import { firstState, type PlaygroundState } from '#store/state.ts';
 import { withClick } from '#store/terminal/terminal-tabs.ts';
 import { PAGE_TERMINAL } from '#store/updates.ts';
@@ -27,14 +29,26 @@ export interface Playground {
   readonly readStorage: () => void;
 }
 
-function createTools(env: Environment): Tools {
+function createTools(given: Environment): Tools {
+  const noteLoadFailure = (error: unknown): void => {
+    if (isLoadFailure(error)) store.setState({ loadFailed: true });
+  };
+  const { conductor, exclusively } = queueCalls(given.conductor, noteLoadFailure);
+  const text: LessonFiles['text'] = (name) => {
+    const loaded = given.lessons.text(name);
+    loaded.catch(noteLoadFailure);
+    return loaded;
+  };
+  const env = { ...given, conductor, lessons: { ...given.lessons, text } };
   const preferences = readPreferences(env.storage);
   const language = preferences.language ?? languageFor(env.languages);
   const theme = preferences.theme ?? (env.prefersDark ? 'dark' : 'light');
   const store = createStore<PlaygroundState>(() => firstState(preferences, readProgress(env.storage), language, theme));
   const send = (call: Promise<unknown>): void => {
     call.catch((error: unknown) => {
-      store.setState({ phase: 'failed', failure: error instanceof Error ? error.message : String(error) });
+      // A cluster that is running keeps running without the part that is missing.
+      if (isLoadFailure(error) && store.getState().phase === 'ready') store.setState({ loadFailed: true });
+      else store.setState({ phase: 'failed', failure: error instanceof Error ? error.message : String(error) });
     });
   };
   return {
@@ -42,6 +56,7 @@ function createTools(env: Environment): Tools {
     store,
     clock: createVirtualClock(),
     send,
+    exclusively,
     click: (line) => {
       store.setState((state) => ({
         lastCommand: { line, error: undefined },
@@ -65,5 +80,5 @@ export function createPlayground(env: Environment): Playground {
   const { store, clock } = tools;
   const readStorage = syncWithStorage(store, env.storage);
   followRelated(tools);
-  return { store, clock, actions: createActions(tools), source: simulatedSource(env.conductor), readStorage };
+  return { store, clock, actions: createActions(tools), source: simulatedSource(tools.env.conductor), readStorage };
 }

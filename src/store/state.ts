@@ -118,9 +118,19 @@ export interface DecidedState {
   readonly answer: DecidedAnswer | { readonly type: 'failed'; readonly detail: string } | undefined;
 }
 
+export interface BadParameter {
+  readonly name: string;
+  readonly value: string;
+  readonly problem: 'lesson' | 'step' | 'port' | 'unknown';
+}
+
 export interface PlaygroundState {
   readonly phase: 'opening' | 'ready' | 'failed';
   readonly failure: string | undefined;
+  /** A file of the site could not be loaded, or a part without a panel of its own failed; a reload is offered. */
+  readonly loadFailed: boolean;
+  /** A parameter of the page's address that could not be used. */
+  readonly badParameter: BadParameter | undefined;
   readonly frame: Frame | undefined;
   readonly feed: readonly FeedItem[];
   readonly tape: readonly TapeItem[];
@@ -217,6 +227,8 @@ export function firstState(preferences: Preferences, course: CourseProgress, lan
   return {
     phase: 'opening',
     failure: undefined,
+    loadFailed: false,
+    badParameter: undefined,
     frame: undefined,
     feed: [],
     tape: [],

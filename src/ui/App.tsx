@@ -2,12 +2,12 @@
 
 import { lazy, Suspense, useEffect, useRef, type CSSProperties, type JSX } from 'react';
 import { Dialog } from '#ui/Dialog.tsx';
-import { ErrorBoundary, FailureMessage, LazyPart } from '#ui/ErrorBoundary.tsx';
+import { ErrorBoundary, LazyPart } from '#ui/ErrorBoundary.tsx';
 import { Header } from '#ui/Header.tsx';
 import { HintRow } from '#ui/HintRow.tsx';
 import { LogCard } from '#ui/log/LogCard.tsx';
 import { Narrator } from '#ui/Narrator.tsx';
-import { useView, useWords } from '#ui/hooks/playground-context.ts';
+import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
 import { Splitter } from '#ui/Splitter.tsx';
 import { DropPlace } from '#ui/share/OpenFile.tsx';
 import { StageCard } from '#ui/stage/StageCard.tsx';
@@ -62,7 +62,7 @@ function KeysWait(): JSX.Element {
 function Lesson(): JSX.Element | undefined {
   const lesson = useView((state) => state.lesson);
   return lesson === undefined ? undefined : (
-    <LazyPart fallback={<div className="card" />}>
+    <LazyPart className="card" resetKey={lesson.name} fallback={<div className="card" />}>
       <LessonPanel lesson={lesson} />
     </LazyPart>
   );
@@ -72,7 +72,7 @@ function Lesson(): JSX.Element | undefined {
 function Taken(): JSX.Element | undefined {
   const isTaken = useView((state) => state.takeover !== undefined && state.lesson === undefined);
   return isTaken ? (
-    <LazyPart fallback={<div className="card" />}>
+    <LazyPart className="card" fallback={<div className="card" />}>
       <TakeoverPanel />
     </LazyPart>
   ) : undefined;
@@ -105,8 +105,12 @@ function Side(): JSX.Element {
       />
       <Lesson />
       <Taken />
-      <LazyPart fallback={<div className="card" />}>
-        {details && <Rail />}
+      <Suspense fallback={<div className="card" />}>
+        {details && (
+          <ErrorBoundary className="card">
+            <Rail />
+          </ErrorBoundary>
+        )}
         {both && (
           <Splitter
             panel="terminal"
@@ -118,18 +122,18 @@ function Side(): JSX.Element {
           />
         )}
         {terminal && (
-          <LazyPart fallback={<KeysWait />}>
+          <LazyPart className="card" fallback={<KeysWait />}>
             <Terminal />
           </LazyPart>
         )}
-      </LazyPart>
+      </Suspense>
     </div>
   );
 }
 
 function LazyRequestBar(): JSX.Element {
   return (
-    <LazyPart fallback={<div className="card request-bar" />}>
+    <LazyPart className="card request-bar" fallback={<div className="card request-bar" />}>
       <RequestBar />
     </LazyPart>
   );
@@ -159,31 +163,43 @@ function Below(): JSX.Element | undefined {
         />
       )}
       <div className="below">
-        {log && <LogCard />}
+        {log && (
+          <ErrorBoundary className="card">
+            <LogCard />
+          </ErrorBoundary>
+        )}
         {request && <LazyRequestBar />}
       </div>
     </>
   );
 }
 
-function FailedDialog(): JSX.Element {
-  return (
-    <Dialog title={useWords().failedPart.title}>
-      <FailureMessage />
-    </Dialog>
-  );
+function FailedDialog({ message }: { readonly message: JSX.Element }): JSX.Element {
+  return <Dialog title={useWords().failedPart.title}>{message}</Dialog>;
 }
+
+/** Stands in for a part that has no place in the layout, and reports its failure as a notice. */
+function FailedOverlay(): undefined {
+  const { setLoadFailed, closeMenu } = useActions();
+  useEffect(() => {
+    setLoadFailed(true);
+    closeMenu();
+  }, [setLoadFailed, closeMenu]);
+}
+
+const inDialog = (message: JSX.Element): JSX.Element => <FailedDialog message={message} />;
+const asNotice = (): JSX.Element => <FailedOverlay />;
 
 function Overlays(): JSX.Element {
   const dialog = useView((state) => state.dialog);
   const menu = useView((state) => state.menu !== undefined);
   return (
     <>
-      <ErrorBoundary resetKey={dialog} fallback={<FailedDialog />}>
+      <ErrorBoundary resetKey={dialog} wrap={inDialog}>
         <Dialogs />
       </ErrorBoundary>
       {menu && (
-        <LazyPart>
+        <LazyPart wrap={asNotice}>
           <ContextMenu />
         </LazyPart>
       )}
@@ -231,26 +247,32 @@ export function App(): JSX.Element {
   const style = (width > 0 ? { '--side-width': `${width}px` } : {}) as CSSProperties; // as said above
   return (
     <div className="page" style={style}>
-      <Header />
-      <DropPlace />
-      <Narrator />
+      <ErrorBoundary className="failed-head">
+        <Header />
+      </ErrorBoundary>
+      <ErrorBoundary wrap={asNotice}>
+        <DropPlace />
+        <Narrator />
+      </ErrorBoundary>
       <main className={side ? 'work work-with-side' : 'work'}>
         <div className="column">
-          <LazyPart>
+          <ErrorBoundary className="card failed-stage">
             <StageCard />
-          </LazyPart>
-          <LazyPart>
-            <Below />
-          </LazyPart>
+          </ErrorBoundary>
+          <Below />
         </div>
         {side && <Side />}
       </main>
-      <HintRow />
-      <LazyPart>
+      <ErrorBoundary className="failed-hints">
+        <HintRow />
+      </ErrorBoundary>
+      <ErrorBoundary className="failed-tape">
         <Foot />
-      </LazyPart>
+      </ErrorBoundary>
       <Overlays />
-      <WordCard />
+      <ErrorBoundary wrap={asNotice}>
+        <WordCard />
+      </ErrorBoundary>
     </div>
   );
 }

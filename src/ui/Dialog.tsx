@@ -1,5 +1,6 @@
 import { useEffect, useRef, type JSX, type ReactNode } from 'react';
-import { useActions, useWords } from '#ui/hooks/playground-context.ts';
+import { FailureMessage } from '#ui/ErrorBoundary.tsx';
+import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
 import { PHONE } from '#ui/hooks/use-media.ts';
 
 const FIRST_FIELD = 'form :is(input:checked, input:not([type=radio]))';
@@ -17,6 +18,8 @@ interface DialogProps {
 export function Dialog({ title, isTall = false, isWide = false, children }: DialogProps): JSX.Element {
   const words = useWords();
   const { show } = useActions();
+  // The page's own notice is out of reach behind a modal dialog.
+  const loadFailed = useView((state) => state.loadFailed);
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     ref.current?.showModal();
@@ -56,6 +59,7 @@ export function Dialog({ title, isTall = false, isWide = false, children }: Dial
             ×
           </button>
         </header>
+        {loadFailed && <FailureMessage words={words.failedPart} />}
         {children}
       </div>
     </dialog>

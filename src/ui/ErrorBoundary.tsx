@@ -1,53 +1,76 @@
 /** Keeps a part of the page that fails to load or render from blanking the rest. */
 
 import { Component, Suspense, type JSX, type ReactNode } from 'react';
+import { isLoadFailure } from '#store/load-failure.ts';
+import type { Catalogue } from '#words/english.ts';
 import { useWords } from '#ui/hooks/playground-context.ts';
 
+interface FailureProps {
+  readonly words: Catalogue['failedPart'];
+  /** Undefined if a file failed to load: browsers do not retry an import, and a new deployment may have removed it. */
+  readonly retry?: (() => void) | undefined;
+  readonly className?: string | undefined;
+}
+
+export function FailureMessage({ words, retry, className = '' }: FailureProps): JSX.Element {
+  return (
+    <div className={`failed-part ${className}`} role="alert">
+      <p>{retry === undefined ? words.notLoaded : words.notRendered}</p>
+      {retry !== undefined && (
+        <button type="button" className="button" onClick={retry}>
+          {words.retry}
+        </button>
+      )}
+      <button type="button" className="button" onClick={() => location.reload()}>
+        {words.reload}
+      </button>
+    </div>
+  );
+}
+
+function Failure(props: Omit<FailureProps, 'words'>): JSX.Element {
+  return <FailureMessage words={useWords().failedPart} {...props} />;
+}
+
 interface BoundaryProps {
-  readonly fallback: ReactNode;
+  /** Of the message, which takes the children's place in the layout. */
+  readonly className?: string;
+  /** Returns what to show instead of the bare message. */
+  readonly wrap?: (message: JSX.Element) => ReactNode;
   /** The children are tried again when this changes. */
   readonly resetKey?: string | undefined;
   readonly children: ReactNode;
 }
 
 interface BoundaryState {
-  readonly hasFailed: boolean;
+  readonly failure: 'load' | 'render' | undefined;
   readonly resetKey: string | undefined;
 }
 
 export class ErrorBoundary extends Component<BoundaryProps, BoundaryState> {
-  override state: BoundaryState = { hasFailed: false, resetKey: undefined };
+  override state: BoundaryState = { failure: undefined, resetKey: undefined };
 
   static getDerivedStateFromProps({ resetKey }: BoundaryProps, state: BoundaryState): BoundaryState {
-    return resetKey === state.resetKey ? state : { hasFailed: false, resetKey };
+    return resetKey === state.resetKey ? state : { failure: undefined, resetKey };
   }
 
-  static getDerivedStateFromError(): Partial<BoundaryState> {
-    return { hasFailed: true };
+  static getDerivedStateFromError(error: unknown): Partial<BoundaryState> {
+    return { failure: isLoadFailure(error) ? 'load' : 'render' };
   }
 
   override render(): ReactNode {
-    return this.state.hasFailed ? this.props.fallback : this.props.children;
+    const { className, wrap, children } = this.props;
+    if (this.state.failure === undefined) return children;
+    const retry = this.state.failure === 'load' ? undefined : () => this.setState({ failure: undefined });
+    const message = <Failure className={className} retry={retry} />;
+    return wrap === undefined ? message : wrap(message);
   }
 }
 
-/** Offers a reload, because browsers do not retry a failed import and a new deployment may have removed the file. */
-export function FailureMessage(): JSX.Element {
-  const words = useWords().failedPart;
-  return (
-    <p className="empty" role="alert">
-      {words.message}{' '}
-      <button type="button" className="button" onClick={() => location.reload()}>
-        {words.reload}
-      </button>
-    </p>
-  );
-}
-
 /** Shows `fallback` while its children load, and a message if they fail. */
-export function LazyPart({ fallback, children }: { readonly fallback?: ReactNode; readonly children: ReactNode }): JSX.Element {
+export function LazyPart({ fallback, children, ...boundary }: BoundaryProps & { readonly fallback?: ReactNode }): JSX.Element {
   return (
-    <ErrorBoundary fallback={<FailureMessage />}>
+    <ErrorBoundary {...boundary}>
       <Suspense fallback={fallback}>{children}</Suspense>
     </ErrorBoundary>
   );

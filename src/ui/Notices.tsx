@@ -4,7 +4,7 @@
 
 import { useEffect, useMemo, useState, type JSX } from 'react';
 import { sensitiveInRunFile } from '#store/run-file-content.ts';
-import type { NoticeState } from '#store/state.ts';
+import type { BadParameter, NoticeState } from '#store/state.ts';
 import { useActions, useView, useWords } from '#ui/hooks/playground-context.ts';
 
 function CopyReport({ report }: { readonly report: string }): JSX.Element {
@@ -98,16 +98,65 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
   );
 }
 
+function ReloadButton(): JSX.Element {
+  return (
+    <button type="button" className="button" onClick={() => window.location.reload()}>
+      {useWords().notices.reload}
+    </button>
+  );
+}
+
 function UpdateBar(): JSX.Element {
   const words = useWords();
   const { setUpdateReady } = useActions();
   return (
     <div className="told notice" role="status">
       <p>{words.notices.update}</p>
-      <button type="button" className="button" onClick={() => window.location.reload()}>
-        {words.notices.reload}
-      </button>
+      <ReloadButton />
       <button type="button" className="text-button" onClick={() => setUpdateReady(false)}>
+        {words.notices.dismiss}
+      </button>
+    </div>
+  );
+}
+
+function LoadFailureBar(): JSX.Element {
+  const words = useWords();
+  const { setLoadFailed } = useActions();
+  return (
+    <div className="told notice notice-grave" role="alert">
+      <p>{words.failedPart.notLoaded}</p>
+      <ReloadButton />
+      <button type="button" className="text-button" onClick={() => setLoadFailed(false)}>
+        {words.notices.dismiss}
+      </button>
+    </div>
+  );
+}
+
+/** Characters of a name or value from a link that are shown. */
+const QUOTED_MAX = 60;
+
+function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
+  const words = useWords();
+  const { setBadParameter, show } = useActions();
+  const list = name.endsWith('scenario') ? 'scenarios' : 'course';
+  return (
+    <div className="told notice notice-grave" role="alert">
+      <p>{words.notices.badParameter[problem](name.slice(0, QUOTED_MAX), value.slice(0, QUOTED_MAX))}</p>
+      {problem !== 'port' && (
+        <button
+          type="button"
+          className="button"
+          onClick={() => {
+            setBadParameter(undefined);
+            show(list);
+          }}
+        >
+          {words.notices.browse[list]}
+        </button>
+      )}
+      <button type="button" className="text-button" onClick={() => setBadParameter(undefined)}>
         {words.notices.dismiss}
       </button>
     </div>
@@ -148,14 +197,18 @@ export function useNotice(): JSX.Element | undefined {
   const unopened = useView((state) => state.unopened);
   const { dismissUnopened } = useActions();
   const failure = useView((state) => (state.phase === 'failed' ? state.failure : undefined));
+  const loadFailed = useView((state) => state.loadFailed);
+  const badParameter = useView((state) => state.badParameter);
   const slow = useLongStart();
   if (failure !== undefined)
     return (
       <div className="told notice notice-grave" role="alert">
         <p>{words.notices.openFailed(failure)}</p>
+        <ReloadButton />
         <CopyReport report={failure} />
       </div>
     );
+  if (loadFailed) return <LoadFailureBar />;
   if (unopened !== undefined)
     return (
       <div className="told notice notice-grave" role="alert">
@@ -167,6 +220,7 @@ export function useNotice(): JSX.Element | undefined {
     );
   if (slow) return <SlowStart />;
   const grave = notices.findLast(isGrave);
+  if (grave === undefined && badParameter !== undefined) return <BadParameterBar {...badParameter} />;
   if (grave === undefined && updateReady) return <UpdateBar />;
   const first = grave ?? notices.at(-1);
   return first === undefined ? undefined : <NoticeBar key={first.id} entry={first} />;

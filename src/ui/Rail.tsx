@@ -3,6 +3,7 @@
 import type { JSX, KeyboardEvent } from 'react';
 import { RAIL_TABS, type RailTab } from '#store/saved/preferences.ts';
 import { DataTab } from '#ui/data/DataTab.tsx';
+import { ErrorBoundary } from '#ui/ErrorBoundary.tsx';
 import { MemberTab } from '#ui/member/MemberTab.tsx';
 import { SafetyTab } from '#ui/safety/SafetyTab.tsx';
 import { WhyTab } from '#ui/why/WhyTab.tsx';
@@ -55,7 +56,9 @@ export function Rail(): JSX.Element {
         ))}
       </div>
       <div className="rail-body" role="tabpanel" id="rail-body" aria-labelledby={`tab-${tab}`}>
-        <TabBody tab={tab} />
+        <ErrorBoundary resetKey={tab}>
+          <TabBody tab={tab} />
+        </ErrorBoundary>
       </div>
     </section>
   );

@@ -406,11 +406,20 @@ export const chinese: Catalogue = {
     dismiss: '知道了',
     update: '本页有了新版本。刷新后即可使用，集群会停在原来的时刻。',
     reload: '刷新',
+    badParameter: {
+      lesson: (_name, value) => `链接指定的课程不存在：“${value}”。`,
+      step: (name, value) => `链接指定的课程步骤不存在：“${name}=${value}”。`,
+      port: (name, value) => `链接中的端口无效，已忽略：“${name}=${value}”。`,
+      unknown: (name, value) => `链接中有未知参数，已忽略：“${name}=${value}”。`,
+    },
+    browse: { course: '查看全部课程', scenarios: '查看全部场景' },
     openFailed: (reason) => `无法启动集群：${reason}`,
   },
   failedPart: {
     title: '出错了',
-    message: '页面的这一部分无法显示。请检查网络连接，然后刷新。',
+    notLoaded: '页面的部分内容加载失败。请检查网络连接，然后刷新。',
+    notRendered: '页面的这一部分无法显示。',
+    retry: '重试',
     reload: '刷新',
   },
   help: {

@@ -432,11 +432,20 @@ export const english = {
     dismiss: 'Dismiss',
     update: 'A newer version of this page is here. Reload to use it: your cluster will be where you left it.',
     reload: 'Reload',
+    badParameter: {
+      lesson: (_name: string, value: string): string => `The link names a lesson that does not exist: “${value}”.`,
+      step: (name: string, value: string): string => `The link names a lesson step that does not exist: “${name}=${value}”.`,
+      port: (name: string, value: string): string => `The link has an invalid port, which was ignored: “${name}=${value}”.`,
+      unknown: (name: string, value: string): string => `The link has an unknown parameter, which was ignored: “${name}=${value}”.`,
+    },
+    browse: { course: 'Show all lessons', scenarios: 'Show all scenarios' },
     openFailed: (reason: string): string => `The cluster could not be started: ${reason}`,
   },
   failedPart: {
     title: 'Something went wrong',
-    message: 'This part of the page could not be displayed. Check your connection, then reload.',
+    notLoaded: 'Part of the page could not be loaded. Check your connection, then reload.',
+    notRendered: 'This part of the page could not be displayed.',
+    retry: 'Try again',
     reload: 'Reload',
   },
   help: {

@@ -6,6 +6,7 @@
 import type { IncidentAnswer } from '#incident/answer.ts';
 import type { Unopened } from '#view/shared-run.ts';
 import type { Tools } from '#store/actions/tools.ts';
+import { isLoadFailure } from '#store/load-failure.ts';
 
 type Failed = Extract<IncidentAnswer, { readonly type: 'error' }>;
 
@@ -14,7 +15,7 @@ function unopened({ problem }: Failed): Unopened {
   return problem.kind === undefined ? { type: 'no-log' } : { type: 'other', kind: problem.kind };
 }
 
-export function incidentActions({ env, store }: Tools) {
+export function incidentActions({ env, store, exclusively }: Tools) {
   let end: (() => void) | undefined;
   const leaveIncident = (): void => {
     end?.();
@@ -39,7 +40,10 @@ export function incidentActions({ env, store }: Tools) {
         if (answer.type === 'error') refuse(answer.file, otherwise ?? unopened(answer));
         else store.setState({ incident: { ...incident, answer } });
       },
-      () => refuse(files[0]?.name ?? '', { type: 'unreadable' }),
+      (error: unknown) => {
+        if (isLoadFailure(error)) store.setState({ incident: undefined, dialog: undefined, loadFailed: true });
+        else refuse(files[0]?.name ?? '', { type: 'unreadable' });
+      },
     );
   };
   return {
@@ -54,7 +58,8 @@ export function incidentActions({ env, store }: Tools) {
         if (answer.type === 'ok') {
           leaveIncident();
           store.setState({ dialog: undefined });
-          if (answer.end !== undefined) await env.conductor.seek(answer.end);
+          const { end: at } = answer;
+          if (at !== undefined) await exclusively((conductor) => conductor.seek(at));
           return undefined;
         }
         failure = answer.type === 'error' && answer.reason.type === 'script' ? answer.reason.message : '';

@@ -13,6 +13,11 @@ export const asksFor = ({ lesson }: PlaygroundState): 'member' | 'entry' | undef
 export function lessonActions(tools: Tools) {
   const { env, store, send } = tools;
   const { conductor, lessons } = env;
+  /** Otherwise a lesson that fails to load would keep all others from being opened. */
+  const sendOpening = (opened: Promise<void>): void => {
+    opened.catch(() => store.setState({ lessonOpening: undefined }));
+    send(opened);
+  };
   const open = async (title: string, name: string, text: string, beat: number): Promise<void> => {
     const answer = await conductor.openLesson(name, text, beat);
     const reason = { type: 'script', message: answer.type === 'ok' ? '' : `${title}:${answer.line}: ${answer.message}` } as const;
@@ -33,10 +38,10 @@ export function lessonActions(tools: Tools) {
     const { course } = store.getState();
     const opened = lessons.text(name).then((text) => {
       if (text !== undefined) return open(name, name, text, beat ?? course.lessons[name]?.beat ?? 0);
-      store.setState({ lessonOpening: undefined });
+      store.setState({ lessonOpening: undefined, badParameter: { name: 'lesson', value: name, problem: 'lesson' } });
       return undefined;
     });
-    send(opened);
+    sendOpening(opened);
   };
   return {
     /** The lessons of the course in their order, or those that are named. */
@@ -53,7 +58,7 @@ export function lessonActions(tools: Tools) {
     /** Opens a lesson that somebody brought. */
     openLessonText: (file: string, text: string) => {
       store.setState({ lessonOpening: file });
-      send(open(file, '', text, 0));
+      sendOpening(open(file, '', text, 0));
     },
     answerLesson: (choice: string) => send(conductor.answerLesson(choice)),
     /** Hands raised for an answer (an index). */

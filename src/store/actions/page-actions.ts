@@ -98,7 +98,7 @@ export function pageActions(tools: Tools) {
       if (dialog !== 'history') leaveHistory();
       if (dialog !== 'snapshot') leaveSnapshot();
       if (dialog !== 'incident') leaveIncident();
-      store.setState({ dialog });
+      store.setState({ dialog, loadFailed: false });
     },
     /**
      * The run up to now, as the address of a page that opens it and as text for a file. Rejects for a run that its
@@ -133,6 +133,12 @@ export function pageActions(tools: Tools) {
      * @param toEnd shows its end, and time stands still
      */
     playFirst,
+    setLoadFailed: (loadFailed: boolean) => {
+      store.setState({ loadFailed });
+    },
+    setBadParameter: (badParameter: PlaygroundState['badParameter']) => {
+      store.setState({ badParameter });
+    },
     dismissUnopened: () => {
       store.setState({ unopened: undefined });
     },

@@ -4,6 +4,7 @@ import type { Drawing } from '#possible/drawing.ts';
 import { drawn } from '#possible/examples.ts';
 import type { Answer } from '#possible/judge.ts';
 import type { Tools } from '#store/actions/tools.ts';
+import { isLoadFailure } from '#store/load-failure.ts';
 import { presentDrawing } from '#store/present-drawing.ts';
 import type { PossibleState } from '#store/state.ts';
 
@@ -42,7 +43,11 @@ export function possibleActions({ env, store, send }: Tools) {
       end = asked.end;
       set({ answer: 'asked' });
       // Without the search nothing is known.
-      const found = asked.answer.catch((): Answer => ({ type: 'not-found', steps: 0 }));
+      const found = asked.answer.catch((error: unknown): Answer | undefined => {
+        if (!isLoadFailure(error)) return { type: 'not-found', steps: 0 };
+        store.setState({ loadFailed: true });
+        return undefined;
+      });
       void found.then((answer) => {
         // It may have been changed meanwhile.
         if (store.getState().possible.drawing === drawing) set({ answer });

@@ -1,30 +1,35 @@
 /** Actions on the run: opening it, undo, branches, bookmarks, breakpoints, and what the page asks of it. */
 
 import { hostPortOf } from '#kernel/text/host-ports.ts';
-import type { BootOptions, LogQuery, Update } from '#view/conductor.ts';
+import type { BootOptions, Conductor, LogQuery, Update } from '#view/conductor.ts';
 import type { Tools } from '#store/actions/tools.ts';
 import { readView, type SharedLook } from '#store/shared-view.ts';
 import { withUpdate } from '#store/updates.ts';
 
 /** A run that was given away is looked at as the giver did. */
-function openLook({ env, prefer, send }: Tools, { at, playing, takes, preferences }: SharedLook): void {
+function openLook({ exclusively, prefer, send }: Tools, { at, playing, takes, preferences }: SharedLook): void {
   prefer(preferences);
   if (at === undefined) return;
   // One after the other: letting time run cancels a seek that is under way.
-  const { conductor } = env;
-  const ready = conductor.seek(at).then(() => (takes === undefined ? undefined : conductor.takeOver(takes)));
-  // What a member is asked, it is asked when time runs.
-  send(ready.then(() => (playing || takes !== undefined ? conductor.play() : undefined)));
+  const arrive = async (conductor: Conductor): Promise<void> => {
+    await conductor.seek(at);
+    if (takes !== undefined) await conductor.takeOver(takes);
+    // A member is only asked while time runs. Not awaited, so that waiting commands follow before any time passes.
+    if (playing || takes !== undefined) send(conductor.play());
+  };
+  send(exclusively(arrive));
 }
 
 export function runActions(tools: Tools) {
-  const { env, store, clock, send } = tools;
+  const { env, store, clock, send, exclusively } = tools;
   /** The fragment of the address that the page was opened with. */
   let begunWith = '';
+  let onUpdate = (): void => undefined;
   const receive = (update: Update): void => {
     clock.anchor(update.frame, env.wall());
     store.setState((state) => withUpdate(state, update));
     if (update.opened !== undefined) openLook(tools, readView(update.opened));
+    onUpdate();
   };
   return {
     receive,
@@ -32,7 +37,15 @@ export function runActions(tools: Tools) {
     fail: (reason: string) => store.setState({ phase: 'failed', failure: reason }),
     open: (options: BootOptions) => {
       begunWith = options.fragment;
-      send(env.conductor.boot({ ...options, newcomer: !store.getState().preferences.seen.includes('put') }, receive));
+      const booted = env.conductor.boot({ ...options, newcomer: !store.getState().preferences.seen.includes('put') }, receive);
+      send(booted);
+      if (options.fragment === '') return;
+      // The first update has the link's moment.
+      const firstUpdate = new Promise<void>((resolve) => {
+        onUpdate = resolve;
+        booted.catch(resolve);
+      });
+      void exclusively(() => firstUpdate);
     },
     /** Opens the run that the page was opened with once more, or another new one. */
     openAgain: () => {
@@ -43,7 +56,7 @@ export function runActions(tools: Tools) {
     /** @param at what to look at there (virtual µs); undefined: its head */
     goToBranch: (id: number, at?: number) => {
       store.setState({ dialog: undefined });
-      send(env.conductor.switchBranch(id).then(() => (at === undefined ? undefined : env.conductor.seek(at))));
+      send(exclusively((conductor) => conductor.switchBranch(id).then(() => (at === undefined ? undefined : conductor.seek(at)))));
     },
     renameBranch: (id: number, name: string) => send(env.conductor.renameBranch(id, name)),
     deleteBranch: (id: number) => send(env.conductor.deleteBranch(id)),

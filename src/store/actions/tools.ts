@@ -9,6 +9,7 @@ import type { AttachAnswer, AttachQuery } from '#view/attached.ts';
 import type { Conductor } from '#view/conductor.ts';
 import type { DecidedAnswer, ReplayedRun } from '#view/why/decided.ts';
 import type { SnapshotAnswer } from '#view/data/snapshot.ts';
+import type { CallQueue } from '#store/call-queue.ts';
 import type { Preferences, PreferenceStorage } from '#store/saved/preferences.ts';
 import type { PlaygroundState } from '#store/state.ts';
 import type { VirtualClock } from '#store/virtual-clock.ts';
@@ -84,6 +85,7 @@ export interface Tools {
   readonly clock: VirtualClock;
   /** Waits for a call in the background; its failure is shown, never lost. */
   readonly send: (call: Promise<unknown>) => void;
+  readonly exclusively: CallQueue['exclusively'];
   /** A click's line: shown as the last command, in the terminal, and sent. */
   readonly click: (line: string) => void;
   readonly prefer: (preferences: Partial<Preferences>) => void;

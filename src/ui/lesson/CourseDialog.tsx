@@ -58,12 +58,13 @@ export function CourseDialog(): JSX.Element {
   const language = useView((state) => state.language);
   const { showSheets } = useActions();
   const heads = useHeads();
+  const loadFailed = useView((state) => state.loadFailed);
   const chapterOf = ({ chapter }: LessonHead): string => (chapter === undefined ? '' : sayIn(chapter, language)[1]);
   const chapters = [...new Set(heads?.map(chapterOf))];
   return (
     <Dialog title={words.course} isTall>
       <p>{words.about}</p>
-      {heads === undefined && <p className="quiet">{words.listing}</p>}
+      {heads === undefined && !loadFailed && <p className="quiet">{words.listing}</p>}
       <Progress />
       {chapters.map((chapter) => (
         <section key={chapter} className="course-chapter">

@@ -15,6 +15,7 @@ import { clientName } from '#ui/member/client-name.ts';
 import { concerns } from '#viz/stage/flights-of-selection.ts';
 import { mermaidText } from '#viz/mermaid-text.ts';
 import { shivizText } from '#viz/shiviz-text.ts';
+import { isLoadFailure } from '#store/load-failure.ts';
 import { sensitiveInRunFile } from '#store/run-file-content.ts';
 import type { SharedRun } from '#store/actions/tools.ts';
 import type { History } from '#view/history.ts';
@@ -161,7 +162,7 @@ function EmbedPart({ address, copy }: { readonly address: string; readonly copy:
 
 export function ShareDialog(): JSX.Element {
   const words = useWords();
-  const { copy: copyText, sharedRun, show, traceJson } = useActions();
+  const { copy: copyText, sharedRun, show, traceJson, setLoadFailed } = useActions();
   const generation = useView((state) => state.frame?.run.generation);
   const [shared, setShared] = useState<SharedRun>();
   const [said, setSaid] = useState<Said>({ type: 'none' });
@@ -170,7 +171,10 @@ export function ShareDialog(): JSX.Element {
     setSaid({ type: 'working' });
     work().then(
       () => setSaid((now) => (now.type === 'working' ? { type: 'none' } : now)),
-      (error: unknown) => setSaid({ type: 'failed', reason: error instanceof Error ? error.message : String(error) }),
+      (error: unknown) => {
+        if (isLoadFailure(error)) setLoadFailed(true);
+        setSaid({ type: 'failed', reason: error instanceof Error ? error.message : String(error) });
+      },
     );
   };
   const copy = (text: string): void => {

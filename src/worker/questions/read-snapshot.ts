@@ -12,7 +12,8 @@ export function readSnapshot(file: File, prefix: string): { readonly answer: Pro
     };
     worker.onmessage = ({ data }: MessageEvent<SnapshotAnswer>) => done(data);
     // Most likely there is not enough memory.
-    worker.onerror = ({ message }) => done({ type: 'error', problem: 'unreadable', detail: message });
+    worker.onerror = ({ message }) =>
+      done({ type: 'error', problem: 'unreadable', detail: message || 'the snapshot reader could not be loaded' });
   });
   const question: SnapshotQuestion = { file, prefix };
   worker.postMessage(question);

@@ -1,0 +1,39 @@
+/** Links that are mistyped, and links that are used before they have finished opening. */
+import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
+import { expect, test } from '../support/playground.ts';
+import { etcdctlAt, standingLink } from '../support/standing-link.ts';
+
+test('an unknown lesson is reported, with a way to the course', async ({ page }) => {
+  await page.goto('./?lesson=99-none');
+  await expect(page.getByRole('alert')).toContainText('a lesson that does not exist: “99-none”');
+  await page.getByRole('button', { name: 'Show all lessons' }).click();
+  await expect(page.getByRole('dialog')).toContainText('The first election');
+});
+
+for (const [address, message] of [
+  ['?lesson=03-first-election&beat=99', 'step that does not exist: “beat=99”'],
+  ['?lesson=03-first-election&beat=two', 'step that does not exist: “beat=two”'],
+  ['?client-port=70000', 'invalid port'],
+  ['?utm_source=mail&scenario=split', 'unknown parameter, which was ignored: “scenario=split”'],
+  ['#lesson=03-first-election', 'unknown parameter, which was ignored: “#lesson=03-first-election”'],
+] as const) {
+  test(`${address} is reported`, async ({ page }) => {
+    await page.goto(`./${address}`);
+    await expect(page.getByRole('alert')).toContainText(message);
+  });
+}
+
+test('a command typed while a link is replayed applies at the moment of the link', async ({ page, playground }) => {
+  const spec = { ...newRunSpec(1, defaultRunOptions()), commands: [etcdctlAt(50_000_000, 'put', 'late', 'from-the-link')] };
+  // Without this file the conductor shows the start of the run, but cannot replay it yet.
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(/\/assets\/calls-[^/]*\.js$/, (route) => released.then(() => route.continue()));
+  await page.goto(`./#${standingLink(spec, 60_000_000, { panels: 'terminal' })}`);
+  await playground.type('etcdctl get late');
+  release();
+  await expect.poll(() => playground.seconds()).toBeGreaterThanOrEqual(60);
+  await playground.resume();
+  await expect(playground.output).toContainText('from-the-link');
+  await expect(page.getByText('this is a new branch')).toBeHidden();
+});
