@@ -1,6 +1,7 @@
 /** Links that are mistyped, and links that are used before they have finished opening. */
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
 import { expect, test } from '../support/playground.ts';
+import { FRESH_BROWSER } from '../support/shared-tab.ts';
 import { etcdctlAt, standingLink } from '../support/standing-link.ts';
 
 test('an unknown lesson is reported, with a way to the course', async ({ page }) => {
@@ -23,16 +24,16 @@ for (const [address, message] of [
   });
 }
 
-test('a command typed while a link is replayed applies at the moment of the link', async ({ page, playground }) => {
-  const spec = { ...newRunSpec(1, defaultRunOptions()), commands: [etcdctlAt(50_000_000, 'put', 'late', 'from-the-link')] };
+test('a command typed while a link is replayed applies at the moment of the link', FRESH_BROWSER, async ({ page, playground }) => {
+  const spec = { ...newRunSpec(1, defaultRunOptions()), commands: [etcdctlAt(15_000_000, 'put', 'late', 'from-the-link')] };
   // Without this file the conductor shows the start of the run, but cannot replay it yet.
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route(/\/assets\/calls-[^/]*\.js$/, (route) => released.then(() => route.continue()));
-  await page.goto(`./#${standingLink(spec, 60_000_000, { panels: 'terminal' })}`);
+  await page.goto(`./#${standingLink(spec, 20_000_000, { panels: 'terminal' })}`);
   await playground.type('etcdctl get late');
   release();
-  await expect.poll(() => playground.seconds()).toBeGreaterThanOrEqual(60);
+  await expect.poll(() => playground.seconds()).toBeGreaterThanOrEqual(20);
   await playground.resume();
   await expect(playground.output).toContainText('from-the-link');
   await expect(page.getByText('this is a new branch')).toBeHidden();

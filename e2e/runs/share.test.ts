@@ -135,18 +135,16 @@ test('a reload keeps a run from a link with its bookmarks, and a scenario that w
   await expect(panel).toContainText('The leader is about to die.', { timeout: 60_000 });
 });
 
-test('the Share dialog warns about credentials only if the run has some', async ({ playground, page }) => {
-  const warning = page.getByRole('dialog').getByRole('alert');
-  const shareAfter = async (...words: readonly string[]): Promise<void> => {
-    const spec = { ...newRunSpec(1, defaultRunOptions()), commands: [etcdctlAt(4_000_000, ...words)] };
-    await page.goto('about:blank');
+for (const [line, warnings] of [
+  ['put a 1', []],
+  ['user add alice:pw', [/This run contains credentials/]],
+] as const) {
+  test(`the Share dialog shows ${warnings.length} warnings after etcdctl ${line}`, async ({ playground, page }) => {
+    const spec = { ...newRunSpec(1, defaultRunOptions()), commands: [etcdctlAt(4_000_000, ...line.split(' '))] };
     await playground.open(standingLink(spec, 5_000_000, {}));
     await page.getByRole('button', { name: 'Share' }).click();
     await expect(page.getByRole('button', { name: 'Copy the link' })).toBeVisible();
-  };
-  await shareAfter('put', 'a', '1');
-  await expect(warning).toBeHidden();
-  await shareAfter('user', 'add', 'alice:pw');
-  await expect(warning).toContainText('This run contains credentials');
-  expect(await findings(page)).toEqual([]);
-});
+    await expect(page.getByRole('dialog').getByRole('alert')).toHaveText(warnings);
+    expect(await findings(page)).toEqual([]);
+  });
+}
