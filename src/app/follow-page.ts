@@ -3,7 +3,7 @@ import { wordsOf } from '#ui/hooks/playground-context.ts';
 
 export const DARK_SYSTEM = window.matchMedia('(prefers-color-scheme: dark)');
 
-/** Keeps the document's language, title and theme with the state, the theme with the system's, and the state with other tabs. */
+/** Applies the language, title and theme to the document, and follows the system's theme and other tabs. */
 export function followPage({ store, actions, readStorage }: Playground, listening: AddEventListenerOptions = {}): void {
   const apply = (): void => {
     const { language, theme, mode } = store.getState();

@@ -17,7 +17,7 @@ export function numberParameter(parameters: URLSearchParams, name: string, max =
 export const clientPortOf = (parameters: URLSearchParams): number | undefined =>
   numberParameter(parameters, 'client-port', CLIENT_PORT_MAX);
 
-/** Returns the first parameter that cannot be used. Whether a lesson and its step exist is only known once it is loaded. */
+/** Returns the first parameter that cannot be used. A lesson and its step are checked when it is loaded. */
 export function findBadParameter({ search, hash }: Pick<Location, 'search' | 'hash'>): BadParameter | undefined {
   const parameters = new URLSearchParams(search);
   for (const [name, value] of parameters) {

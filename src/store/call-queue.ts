@@ -39,7 +39,7 @@ export function queueCalls(direct: Conductor, onError: (error: unknown) => void)
   const queued =
     (name: string): Call =>
     (...args) => {
-      const call = async (): Promise<unknown> => Reflect.apply(Reflect.get(direct, name), direct, args);
+      const call = async (): Promise<unknown> => (Reflect.get(direct, name) as Call)(...args); // a conductor has only calls
       const start = (): Promise<unknown> => (OPENING_CALLS.has(name) ? exclusively(call) : call());
       const answer = holds === 0 ? start() : new Promise((resolve) => waiting.push(() => resolve(start())));
       answer.catch(onError);
