@@ -44,6 +44,11 @@ describe('npm run scenario', () => {
     expect(last).toBe(`trace sha256 ${createHash('sha256').update(readFileSync(trace)).digest('hex')}`);
   });
 
+  it('fails if the file has no commands', () => {
+    const { status, stderr } = run('scenario', file('# only a comment\n'));
+    expect([status, stderr]).toEqual([1, expect.stringContaining('the scenario has no commands')]);
+  });
+
   it('ends at the first failed expectation with its line and exit code 1', () => {
     const { status, stdout, stderr } = run('scenario', file('play until "leader"\netcdctl get a\nexpect nonsense\nplay status\n'));
     expect(status).toBe(1);

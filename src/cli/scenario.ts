@@ -84,6 +84,10 @@ function main(args: readonly string[]): number {
   }
   const text = readScenario(read.file);
   if (text === undefined) return 1;
+  if (text.split('\n').every((line) => line.trim() === '' || line.trim().startsWith('#'))) {
+    console.error(`${read.file}: the scenario has no commands`);
+    return 1;
+  }
   if (isLesson(text)) {
     if (read.check || read.hash || read.trace !== undefined) console.error('Warning: --check, --hash and --trace do not apply to lessons.');
     return reportLesson(read.file, text, read.broken);
