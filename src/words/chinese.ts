@@ -291,7 +291,7 @@ export const chinese: Catalogue = {
     compacted: '已压缩到',
     id: 'ID',
     client: '客户端地址',
-    host: '本机程序的访问地址',
+    host: '本机地址',
     peer: '成员间地址',
     runs: '启动次数',
     timer: '选举计时器',

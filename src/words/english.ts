@@ -315,7 +315,7 @@ export const english = {
     compacted: 'Compacted',
     id: 'Id',
     client: 'Client URL',
-    host: 'URL for your programs',
+    host: 'Host URL',
     peer: 'Peer URL',
     runs: 'Runs',
     timer: 'Election timer',
