@@ -5,10 +5,9 @@
  */
 
 import { sha256 } from '@noble/hashes/sha2.js';
-import { KeyValue } from '#api/gen/kv.ts';
 import { BinaryReader, WireError } from '#api/wire.ts';
 import { BoltError, BoltFile, type Pair } from '#files/bolt.ts';
-import { compareBytes, equalBytes, fromUtf8, textOfBytes, toHex, utf8, type Bytes } from '#kernel/bytes.ts';
+import { compareBytes, EMPTY_BYTES, equalBytes, fromUtf8, textOfBytes, toHex, utf8, type Bytes } from '#kernel/bytes.ts';
 import { copiedKeys } from '#sim/scenario/copied-keys.ts';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX, type SnapshotAnswer, type SnapshotProblem } from '#view/data/snapshot.ts';
 
@@ -18,6 +17,8 @@ const HASH_BYTES = 32;
 const REVISION_BYTES = 17;
 /** Field 1, bytes. */
 const KEY_TAG = 10;
+/** Field 5, bytes. */
+const VALUE_TAG = 42;
 
 const failed = (problem: SnapshotProblem, detail: string): SnapshotAnswer => ({ type: 'error', problem, detail });
 
@@ -46,6 +47,17 @@ function keyIn(encoded: Bytes): Bytes {
   const length = reader.uint32();
   if (reader.pos + length > encoded.length) throw new WireError('a key that is cut off');
   return encoded.subarray(reader.pos, reader.pos + length);
+}
+
+/** Returns the value in an encoded `KeyValue`. The generated codec would add its encoder to the worker's bundle. */
+function valueIn(encoded: Bytes): Bytes {
+  const reader = new BinaryReader(encoded);
+  while (reader.pos < encoded.length) {
+    const tag = reader.uint32();
+    if (tag === VALUE_TAG) return reader.bytes();
+    reader.skip(tag & 7);
+  }
+  return EMPTY_BYTES;
 }
 
 /** The first ones in the order of their keys. Sorting some hundred thousand would take most of the time. */
@@ -88,7 +100,7 @@ function answerOf(bolt: BoltFile, prefix: Bytes): SnapshotAnswer {
   const [cluster] = Array.from(bolt.bucket(utf8('cluster'))).filter(({ key }) => fromUtf8(key) === 'clusterVersion');
   const version = cluster === undefined ? '' : fromUtf8(cluster.value).split('.').slice(0, 2).join('.');
   const copy = copiedKeys({
-    keys: firstOf(newest.values(), COPY_KEYS_MAX).map(({ value }) => KeyValue.decode(value)),
+    keys: firstOf(newest.values(), COPY_KEYS_MAX).map(({ key, value }) => ({ key, value: valueIn(value) })),
     bytesMax: COPY_BYTES_MAX,
     voters: members.filter(({ value }) => !fromUtf8(value).includes('"isLearner":true')).length,
     version,
