@@ -7,6 +7,7 @@ import { utf8 } from '#kernel/bytes.ts';
 
 it.each([
   ['foo', 'foo=running'],
+  ['a\x01b', 'a\ufffdb=running'],
   ['/registry/pods/default/web-1', '/registry…/default/web-1=running'],
   [`/${'键'.repeat(60)}/😀`, `/${'键'.repeat(8)}…${'键'.repeat(12)}/😀=running`],
 ])('the label of a put keeps the end of its key: %s', (key, label) => {

@@ -12,9 +12,9 @@ import { KEYS, VERSION_KEY } from '#etcd/state/v2-store.ts';
 
 const TEXT_MAX = 24;
 
-/** Bytes as text; what is not printable becomes a dot. */
+/** Replaces unprintable bytes with U+FFFD, so that the label cannot be mistaken for another key. */
 const printable = (bytes: Bytes, from: number, to: number): string =>
-  fromUtf8Between(bytes, from, to).replace(/[^\x20-\x7e\u00a0-\u{10ffff}]/gu, '.');
+  fromUtf8Between(bytes, from, to).replace(/[^\x20-\x7e\u00a0-\u{10ffff}]/gu, '\ufffd');
 
 function shortText(bytes: Bytes): string {
   const text = printable(bytes, 0, Math.min(bytes.length, TEXT_MAX * 4));
