@@ -15,7 +15,7 @@ vi.setConfig({ testTimeout: PATIENCE });
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'commands-'));
 beforeAll(() => {
-  const commands = ['scenario', 'decided', 'chaos', 'chaos/seed-worker'];
+  const commands = ['scenario', 'conformance', 'decided', 'chaos', 'chaos/seed-worker'];
   execFileSync(process.execPath, ['tools/package/bundle-commands.mjs', folder, ...commands], { cwd: ROOT });
 });
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -34,6 +34,12 @@ function file(text: string): string {
   writeFileSync(path, text);
   return path;
 }
+
+describe('npm run conformance', () => {
+  it('fails on a folder without cases', () => {
+    expect(run('conformance', 'raft', mkdtempSync(join(folder, 'empty-')))).toMatchObject({ status: 1, last: '0 passed, 0 failed' });
+  });
+});
 
 describe('npm run scenario', () => {
   it('prints what the terminal would, the hash last, and writes the trace that the hash is of', () => {

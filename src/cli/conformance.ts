@@ -53,7 +53,8 @@ async function main(args: readonly string[]): Promise<number> {
   }
   const { passed, failed } = await run(paths, (line) => console.log(line));
   console.log(`${passed} passed, ${failed} failed`);
-  return failed === 0 ? 0 : 1;
+  if (passed + failed === 0) console.error('conformance: these paths contain no cases');
+  return failed === 0 && passed > 0 ? 0 : 1;
 }
 
 process.exitCode = await main(process.argv.slice(2));
