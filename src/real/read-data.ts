@@ -1,5 +1,6 @@
 /** The data views' questions, put to a member of a real cluster. Each is answered from its own store. */
 
+import { ERRORS } from '#api/errors.ts';
 import {
   VALUE_BYTES_MAX,
   type AnswerTo,
@@ -28,7 +29,6 @@ const KEYS_MAX = 10_000;
 const CHANGES_MAX = 100;
 /** A list of more keys than this is read without values. */
 const VALUES_MAX = 50;
-const COMPACTED = 'required revision has been compacted';
 
 const storedKey = (kv: Kv): StoredKey => ({
   key: kv.key,
@@ -63,7 +63,7 @@ async function readChanges(reader: RealClusterReader, query: ChangesQuery): Prom
   for (;;) {
     const found = await readRangeOf(reader, { member, key, rangeEnd: new Uint8Array(0), revision, limit: 1 });
     if ('trouble' in found) {
-      if (found.trouble.detail.includes(COMPACTED)) break;
+      if (found.trouble.detail.includes(ERRORS.Compacted.message)) break;
       return { type: 'changes', revision: 0, compactRevision: 0, more: false, changes: [], ...answered(member, found.trouble) };
     }
     current ||= found.header.revision;
