@@ -69,6 +69,7 @@ const TYPES: Readonly<Record<WorldCommand['type'], true>> = {
   freeze: true,
   thaw: true,
   wipe: true,
+  trim: true,
   partition: true,
   isolate: true,
   heal: true,
