@@ -14,6 +14,7 @@ import { RealRing } from '#ui/attached/RealRing.tsx';
 import { EMPTY_TAPE, withEarlier, withSample, type SampleStore, type SeenTape } from '#ui/attached/seen-tape.ts';
 import { SeenTimeline } from '#ui/attached/SeenTimeline.tsx';
 import { DataViews } from '#ui/data/DataViews.tsx';
+import { ErrorBoundary } from '#ui/ErrorBoundary.tsx';
 import { PlaygroundContext, usePage, useView, useWords } from '#ui/hooks/playground-context.ts';
 import '#ui/data/data.css';
 import '#ui/attached/attached.css';
@@ -137,7 +138,9 @@ export function AttachedPage({ look, kept, sourceOf, agreement, ...copying }: At
           {newest !== undefined && newest.members.length > 0 && (
             <div className="attached-data" hidden={past !== undefined}>
               <section className="card attached-views" aria-label={words.data}>
-                <RealData sourceOf={sourceOf} mayWrite={newest.mayWrite} />
+                <ErrorBoundary>
+                  <RealData sourceOf={sourceOf} mayWrite={newest.mayWrite} />
+                </ErrorBoundary>
               </section>
               <CopyForm {...copying} words={words} />
             </div>
