@@ -359,6 +359,7 @@ export const chineseData: DataWords = {
     off: '这个集群没有用 --enable-v2 启动。',
     newRun: '新建启用 v2 的集群',
     none: '还没有 v2 键。',
+    truncated: (count) => `仅显示前 ${count} 个键。其余的键请用 curl 读取。`,
     key: '路径',
     value: '值',
     put: '写入',

@@ -374,6 +374,7 @@ export const englishData = {
     off: 'This cluster runs without --enable-v2.',
     newRun: 'New cluster with the v2 API',
     none: 'No v2 keys yet.',
+    truncated: (count: number): string => `Only the first ${count} keys are shown. Use curl to read the others.`,
     key: 'Path',
     value: 'Value',
     put: 'Set',

@@ -74,6 +74,7 @@ export function V2View(): JSX.Element {
             {words.v2.index(answer.index)}
           </p>
           {answer.nodes.length === 0 && <p className="empty">{words.v2.none}</p>}
+          {answer.more && <p className="quiet">{words.v2.truncated(answer.nodes.length)}</p>}
           <ul className="watchers" aria-label={words.views.v2}>
             {answer.nodes.map((node) => (
               <li key={node.key} className="v2-row" style={{ paddingInlineStart: (node.key.split('/').length - 2) * INDENT_PX }}>
