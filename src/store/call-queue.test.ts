@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { testPlayground, update } from '#store/test-playground.ts';
+import { testPlayground, update } from '#store/testing/test-playground.ts';
 
 /** Resolves when all pending promise callbacks have run. */
 const settled = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));

@@ -10,7 +10,7 @@ import { keepUnchanged } from '#store/structural-share.ts';
 import { linesOf, outputText } from '#store/terminal/terminal-history.ts';
 import { screenOf } from '#store/terminal/terminal-tabs.ts';
 import { createVirtualClock } from '#store/virtual-clock.ts';
-import { fact, frame, member, testPlayground, update, PATIENCE } from '#store/test-playground.ts';
+import { fact, frame, member, testPlayground, update, PATIENCE } from '#store/testing/test-playground.ts';
 
 describe('a run that was given away', () => {
   it('is known as one until the visitor is back at the stored cluster', () => {

@@ -4,7 +4,7 @@ import type { IncidentAnswer } from '#incident/answer.ts';
 import { NO_PROGRESS } from '#store/saved/course-progress.ts';
 import { progressToFile } from '#store/saved/progress-file.ts';
 import type { LessonView } from '#view/lesson.ts';
-import { testPlayground, update, PATIENCE } from '#store/test-playground.ts';
+import { testPlayground, update, PATIENCE } from '#store/testing/test-playground.ts';
 
 describe('the course', () => {
   const lesson: LessonView = {

@@ -10,7 +10,7 @@ import {
   withOutput,
 } from '#store/terminal/terminal-history.ts';
 import { screenOf } from '#store/terminal/terminal-tabs.ts';
-import { frame, testPlayground, update } from '#store/test-playground.ts';
+import { frame, testPlayground, update } from '#store/testing/test-playground.ts';
 
 describe('the terminal', () => {
   it('runs a line, gives what is typed meanwhile to the program, and is free after its end', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { NO_PROGRESS, readProgress, withBeat } from '#store/saved/course-progress.ts';
 import { readPreferences } from '#store/saved/preferences.ts';
-import { testPlayground } from '#store/test-playground.ts';
+import { testPlayground } from '#store/testing/test-playground.ts';
 
 function twoTabs() {
   const stored = new Map<string, string>();
