@@ -93,6 +93,7 @@ it.each([
   ['progress files', 'a deeply nested format number', `{"etcd-playground course":${DEEP}}`],
   ['logs', 'a deeply nested field', `{"msg": "a", "field": ${DEEP}}\n`],
   ['logs', 'a journal message that is not a list of bytes', '{"MESSAGE":[{"toString":1}]}\n'],
+  ['scenarios', 'an endless pipeline', `echo hello${' | cat'.repeat(150_000)}\nexpect hello`],
   ['scenarios', 'an unclosed quote before many lines', `echo "${'\netcdctl put a 1'.repeat(90_000)}`],
 ])('%s: rejects %s', (name, _problem, text) => {
   const reader = FILE_READERS.find((each) => each.name === name);

@@ -1,11 +1,14 @@
 /** `a | b | c`. */
 
 import type { CommandNode } from 'unbash';
-import type { Frame } from '#ctl/shell/frame.ts';
+import { complain, type Frame } from '#ctl/shell/frame.ts';
 import { Pipe } from '#ctl/shell/pipe.ts';
 import { fork } from '#ctl/shell/state.ts';
 import type { Streams } from '#ctl/shell/streams.ts';
 import { Interrupted, type Task } from '#ctl/shell/task.ts';
+
+/** Scheduling takes quadratic time in the number of commands. */
+const COMMANDS_MAX = 5000;
 
 /**
  * Commands joined by pipes, all at once.
@@ -17,6 +20,10 @@ export function* runPiped<W>(
   frame: Frame<W>,
   run: (command: CommandNode, frame: Frame<W>) => Task<number, W>,
 ): Task<number, W> {
+  if (commands.length > COMMANDS_MAX) {
+    yield* complain(frame, `bash: a pipeline can have at most ${COMMANDS_MAX} commands\n`);
+    return 1;
+  }
   const { shared, group } = frame.state;
   const tasks = [];
   let { stdin } = frame.streams;

@@ -36,7 +36,7 @@ class Bc {
   #depth = 0;
 
   constructor(text: string, scale: number) {
-    const plain = text.replace(/\/\*[\s\S]*?\*\//g, ' ').replace(/#.*/g, '');
+    const plain = text.replace(/\/\*[\s\S]*?(?:\*\/|$)/g, (comment) => (comment.endsWith('*/') ? ' ' : comment)).replace(/#.*/g, '');
     this.#tokens = plain.match(/"[^"]*"|[0-9A-F]+\.?[0-9A-F]*|\.[0-9A-F]+|[a-z_]\w*|[<>=!]=|&&|\|\||[-+*/%^]=|\n|[^\s]/g) ?? [];
     this.#variables.set('scale', { units: BigInt(scale), scale: 0 });
   }
