@@ -9,7 +9,7 @@ import { readArguments } from '#server/arguments.ts';
 import { freeClientPort } from '#server/ports/free-ports.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
-import { whyUnreadable } from '#sim/scenario/limits.ts';
+import { whyUnreadable } from '#sim/run/scenario-limits.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'headless test-'));

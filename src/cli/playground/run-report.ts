@@ -7,7 +7,7 @@ import { FILE_BYTES_MAX } from '#files/problem.ts';
 import type { HeadlessArguments } from '#server/arguments.ts';
 import type { HeadlessEnd } from '#server/headless.ts';
 import { COMMANDS_MAX } from '#sim/run/spec.ts';
-import { whyUnreadable } from '#sim/scenario/limits.ts';
+import { whyUnreadable } from '#sim/run/scenario-limits.ts';
 import { INSTANTS_MAX } from '#sim/scenario/load.ts';
 import type { ScenarioProgress } from '#sim/scenario/progress.ts';
 import { runScript } from '#sim/world/script.ts';

@@ -13,7 +13,7 @@ import type { PossibleState } from '#possible/answer-text.ts';
 import { driveSession, type NewRun } from '#sim/shell/drive.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
-import { LINES_MAX } from '#sim/scenario/limits.ts';
+import { LINES_MAX } from '#sim/run/scenario-limits.ts';
 import { isWaitingForCondition, type ScenarioProgress } from '#sim/scenario/progress.ts';
 import { ShellSession, type Run } from '#sim/shell/session.ts';
 import { playBefore, playNext, type Steps, type Supply } from '#sim/hosts/demands.ts';

@@ -13,7 +13,7 @@ import type { PossibleState } from '#possible/answer-text.ts';
 import { readScript } from '#files/script.ts';
 import type { FileAnswer, PlainFileRequest } from '#ctl/file-request.ts';
 import { makeCerts } from '#sim/shell/certs-line.ts';
-import { whyUnreadable } from '#sim/scenario/limits.ts';
+import { whyUnreadable } from '#sim/run/scenario-limits.ts';
 import { sensitiveContent, sensitiveWarning } from '#files/sensitive-content.ts';
 import { runScript } from '#sim/world/script.ts';
 import { Condition } from '#sim/conditions/condition.ts';
