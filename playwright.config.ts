@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
 import { HARNESS_PORT, HARNESS_URL } from './e2e/support/ask-harness.ts';
 import { COMMANDS } from './e2e/support/commands.ts';
-import { CHROMIUM_FLAGS, SAME_PICTURES } from './src/cli/measure/chromium-flags.ts';
+import { CHROMIUM_FLAGS, SAME_PICTURES } from './src/node/bench/measure/chromium-flags.ts';
 
 /** `npm test` names the browser that it found or fetched; alone, Playwright takes the system's Chromium or its own. */
 const executablePath = [process.env['CHROMIUM_PATH'], '/usr/bin/chromium-headless-shell', '/usr/bin/chromium'].find(

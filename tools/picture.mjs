@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
-import { CHROMIUM_FLAGS, SAME_PICTURES } from '#cli/measure/chromium-flags.ts';
+import { CHROMIUM_FLAGS, SAME_PICTURES } from '#node/bench/measure/chromium-flags.ts';
 import { ensureChromium } from './install/chromium.mjs';
 import { serveSite } from './serve-site.mjs';
 import { ROOT } from './setup.mjs';

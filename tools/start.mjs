@@ -11,13 +11,13 @@ try {
   process.exit(1);
 }
 
-/** `PageFiles` of `src/server/page/site.ts`. */
+/** `PageFiles` of `src/node/server/page/site.ts`. */
 async function sourceFiles(server) {
   const { createServer } = await import('vite');
   const vite = await createServer({
     root: ROOT,
     // Vite does not look into workers by itself, and reloads the page when one imports a package later.
-    optimizeDeps: { entries: ['index.html', 'src/worker/**/*-{worker,thread}.ts'] },
+    optimizeDeps: { entries: ['index.html', 'src/runtime/browser/**/*-{worker,thread}.ts'] },
     server: { middlewareMode: true, ws: { server } },
     logLevel: 'warn',
     clearScreen: false,
@@ -31,6 +31,6 @@ async function sourceFiles(server) {
 
 const { register } = await import('tsx/esm/api');
 const unregister = register();
-const { main } = await import('../src/cli/playground/main.ts');
+const { main } = await import('../src/node/cli/playground/main.ts');
 await unregister();
 process.exitCode = await main(process.argv.slice(2), { openFiles: sourceFiles, loopback: 'localhost', port: 5173 });

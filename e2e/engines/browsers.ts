@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, firefox, webkit, type BrowserType } from '@playwright/test';
-import { CHROMIUM_FLAGS } from '#cli/measure/chromium-flags.ts';
+import { CHROMIUM_FLAGS } from '#node/bench/measure/chromium-flags.ts';
 import { findChromium } from '../../tools/install/chromium.mjs';
 import { DEBIAN_PACKAGES } from '../../tools/install/extras.mjs';
 import { openFirefox } from './firefox.ts';

@@ -1,7 +1,7 @@
 /** What the tests ask of the harness: runs with members in workers, without the page around them. */
 
-import type { LoadBench, LoadBenchOptions } from '#host/workers/bench-load.ts';
-import type { ContractReport } from '#host/workers/contract.ts';
+import type { LoadBench, LoadBenchOptions } from '#runtime/workers/bench-load.ts';
+import type { ContractReport } from '#runtime/workers/contract.ts';
 
 export type HarnessRequest =
   /** Plays a scenario file as fast as possible. */

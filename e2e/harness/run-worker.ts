@@ -1,14 +1,14 @@
 /** Plays runs with each member in a worker of its own: the world of the page without the page. */
-import { benchLoad, type LoadBench } from '#host/workers/bench-load.ts';
-import { playContract, type ContractReport } from '#host/workers/contract.ts';
-import { inWorkers } from '#host/testing/in-workers.ts';
-import { Members } from '#host/workers/members.ts';
+import { benchLoad, type LoadBench } from '#runtime/workers/bench-load.ts';
+import { playContract, type ContractReport } from '#runtime/workers/contract.ts';
+import { inWorkers } from '#runtime/testing/in-workers.ts';
+import { Members } from '#runtime/workers/members.ts';
 import type { NodeHost } from '#sim/state/node-host.ts';
-import { fromUtf8 } from '#kernel/bytes.ts';
+import { fromUtf8 } from '#base/bytes.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenario } from '#sim/scenario/scenario.ts';
 import type { Demand, Supply } from '#sim/hosts/demands.ts';
-import { browserEnvironment } from '#worker/browser-environment.ts';
+import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
 import type { HarnessAnswer, HarnessRequest, ScenarioAnswer } from './requests.ts';
 
 const environment = browserEnvironment(new AbortController().signal);

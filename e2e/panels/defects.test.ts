@@ -1,6 +1,6 @@
 /** Defects and surprises of etcd: found by their names, opened by their links. */
 
-import { DEFECT_IDS } from '../../src/view/defects.ts';
+import { DEFECT_IDS } from '../../src/protocol/defects.ts';
 import { expect, test } from '../support/playground.ts';
 
 test('a defect of etcd is opened from the list, and says where it was reported', async ({ playground, page }) => {

@@ -1,6 +1,6 @@
 /**
  * Lessons in the browser: twelve of them, two whole, the others begun at a beat by their link. That all of them come
- * out right is shown without one (src/lesson/lessons.test.ts).
+ * out right is shown without one (src/runtime/lessons/lessons.test.ts).
  */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test, type Playground } from '../support/playground.ts';
-import { pack } from '#host/testing/packed-files.ts';
+import { pack } from '#runtime/testing/packed-files.ts';
 import { leavePlayground, readStorage } from './storage.ts';
 
 const FOLDER = join(dirname(fileURLToPath(import.meta.url)), process.env['VERSION'] ?? 'new');

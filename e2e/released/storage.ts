@@ -1,6 +1,6 @@
 /** What lies in a browser's storage of this site, taken out and put back. */
 import type { Page } from '@playwright/test';
-import type { StoredFiles } from '#host/testing/packed-files.ts';
+import type { StoredFiles } from '#runtime/testing/packed-files.ts';
 
 /** Goes to a document of this site without the playground in it, which therefore holds no file. */
 export async function leavePlayground(page: Page): Promise<void> {

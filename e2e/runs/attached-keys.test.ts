@@ -1,7 +1,7 @@
 /** The key browser on a real etcd that has many keys, or a user who may read only some. */
 import { expect, test, type Page } from '@playwright/test';
-import { addRestrictedUser, putKeys } from '#server/testing/fill-etcd.ts';
-import { hasEtcd, startEtcd, type RealEtcd } from '#server/testing/real-etcd.ts';
+import { addRestrictedUser, putKeys } from '#node/server/testing/fill-etcd.ts';
+import { hasEtcd, startEtcd, type RealEtcd } from '#node/server/testing/real-etcd.ts';
 import { findingsInBothThemes } from '../support/access.ts';
 import { endServing, servePage } from '../support/commands.ts';
 

@@ -1,7 +1,7 @@
 /** The page of a real cluster: `etcd-playground --attach` over an etcd that runs here. */
 import { expect, test } from '@playwright/test';
-import { ETCD_RELEASES } from '#server/testing/etcd-releases.ts';
-import { startEtcd, type RealEtcd } from '#server/testing/real-etcd.ts';
+import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
+import { startEtcd, type RealEtcd } from '#node/server/testing/real-etcd.ts';
 import { findingsInBothThemes } from '../support/access.ts';
 import { endServing, servePage } from '../support/commands.ts';
 

@@ -132,7 +132,7 @@ test('Enter starts the cluster that a dialog asks for', async ({ playground, pag
 test('a snapshot file of a real etcd begins a cluster; one that is damaged changes nothing', async ({ playground, page }) => {
   await playground.open();
   const run = (await playground.runLine.textContent()) ?? '';
-  const file = gunzipSync(readFileSync('src/host/share/testdata/etcd-3.5.db.gz'));
+  const file = gunzipSync(readFileSync('src/runtime/share/testdata/etcd-3.5.db.gz'));
   const dialog = page.getByRole('dialog', { name: /^Snapshot / });
   const open = async (name: string, buffer: Buffer): Promise<void> => {
     await page.getByRole('button', { name: 'Share' }).click();

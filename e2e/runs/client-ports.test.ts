@@ -3,12 +3,12 @@ import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
 import { WebSocket } from 'ws';
-import { KVService, WatchService } from '#api/rpc.ts';
-import { WatchCreateRequest } from '#api/gen/rpc.ts';
-import { utf8 } from '#kernel/bytes.ts';
-import { freeClientPort } from '#server/ports/free-ports.ts';
-import { ETCDCTL_RELEASES } from '#server/testing/etcd-releases.ts';
-import { GrpcClient } from '#server/testing/grpc-client.ts';
+import { KVService, WatchService } from '#etcd/api/rpc.ts';
+import { WatchCreateRequest } from '#etcd/api/gen/rpc.ts';
+import { utf8 } from '#base/bytes.ts';
+import { freeClientPort } from '#node/server/ports/free-ports.ts';
+import { ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
+import { GrpcClient } from '#node/server/testing/grpc-client.ts';
 import { textFromTab } from '#sim/outside/wire.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 import { endServing, servePage } from '../support/commands.ts';
@@ -60,7 +60,7 @@ test('npm start serves the sources with hot reload, and opens client ports for i
   const { href, host, origin, searchParams } = new URL(await npmStart('--client-port', String(port)));
   // What the first release stored lies under this name.
   expect(host).toMatch(/^localhost:/);
-  expect(await (await fetch(`${origin}/real.html`)).text()).toContain('/src/app/real.tsx');
+  expect(await (await fetch(`${origin}/real.html`)).text()).toContain('/src/web/app/real.tsx');
   expect(searchParams.get('client-port')).toBe(String(port));
   expect(await (await fetch(href)).text()).toContain('/@vite/client');
   const hotReload = new WebSocket(`ws://${host}/`, 'vite-hmr');

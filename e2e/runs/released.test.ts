@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { unpack, type StoredFiles } from '#host/testing/packed-files.ts';
-import { concatBytes, fromUtf8 } from '#kernel/bytes.ts';
+import { unpack, type StoredFiles } from '#runtime/testing/packed-files.ts';
+import { concatBytes, fromUtf8 } from '#base/bytes.ts';
 import { decodeRunSpec, encodeRunSpec, seal, unseal } from '../support/engine.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 import { FRESH_BROWSER, LOADS_PAGE } from '../support/shared-tab.ts';

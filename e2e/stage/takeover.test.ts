@@ -1,6 +1,6 @@
 /**
  * A visitor decides for a member: by keyboard, by finger, against the clock, in turns. What is right the engine's own
- * tests hold (src/checker/raft/decisions.test.ts).
+ * tests hold (src/analysis/checker/raft/decisions.test.ts).
  */
 import type { Page } from '@playwright/test';
 import { findFaults } from '../support/geometry.ts';

@@ -1,7 +1,7 @@
 /** What tests need of the engine in Node. They take it from `engine.ts`. */
-import { seal, unseal } from '#host/run/sealed.ts';
-import { runToFragment } from '#host/share/give-run.ts';
-import { simTime } from '#kernel/brand.ts';
+import { seal, unseal } from '#runtime/run/sealed.ts';
+import { runToFragment } from '#runtime/share/give-run.ts';
+import { simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playUntil } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';

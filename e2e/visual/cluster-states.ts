@@ -1,6 +1,6 @@
 /** Cluster states for the visual tests. Each is a seeded run at a fixed instant, so it always looks the same. */
 import { expect, type Page } from '@playwright/test';
-import type { WorldCommand } from '#ctl/world-command.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';

@@ -10,7 +10,7 @@ import { ROOT } from '../setup.mjs';
 
 const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
 
-/** Each release with the Debian suite that has it. `src/server/testing/etcd-releases.ts` looks in these folders. */
+/** Each release with the Debian suite that has it. `src/node/server/testing/etcd-releases.ts` looks in these folders. */
 export const ETCD_RELEASES = [
   { version: '3.4.23', suite: 'bookworm' },
   { version: '3.5.16', suite: 'trixie' },

@@ -3,7 +3,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parseScenarioLine } from '#ctl/scenario-line.ts';
+import { parseScenarioLine } from '#terminal/scenario-line.ts';
 
 const ROOT = new URL('../../', import.meta.url);
 const PAGES = readdirSync(new URL('docs', ROOT)).filter((name) => name.endsWith('.md'));

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { nonEmpty } from '#kernel/testing/non-empty.ts';
+import { nonEmpty } from '#base/testing/non-empty.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -32,33 +32,37 @@ const NONDETERMINISTIC: readonly Violation[] = [
 const FORBIDDEN: readonly Violation[] = [
   ...DETERMINISTIC_LAYERS.flatMap((layer) => NONDETERMINISTIC.map(([file, code, rule]) => [`src/${layer}/${file}`, code, rule] as const)),
   ['src/sim/say.ts', "console.log('x');", 'eslint(no-console)'],
-  ['src/raft/any.ts', 'export const x: any = 1;', 'typescript(no-explicit-any)'],
-  ['src/raft/bang.ts', 'export const first = (a: number[]): number => a[0]!;', 'typescript(no-non-null-assertion)'],
-  ['src/raft/cast.ts', 'export const x = (y: unknown): string => y as string;', 'playground(reasoned-assertion)'],
-  ['src/raft/todo.ts', '// TODO: finish\nexport const x = 1;', 'playground(planned-todo)'],
-  ['src/raft/wide.ts', `// ${'word '.repeat(24)}\nexport const x = 1;`, 'playground(short-comment)'],
-  ['src/files/blank-lines.ts', String.raw`export const LESSON = /^(?:\s*(?:#.*)?\n)*lesson:/;`, 'playground(linear-regex)'],
-  ['src/files/digits.ts', String.raw`export const NUMBER = /^\d*\.?\d+$/;`, 'playground(linear-regex)'],
-  ['src/files/trailing.ts', 'export const ZEROS = /0+$/;', 'playground(linear-regex)'],
-  ['src/files/built.ts', 'const WORD = /a+/;\nexport const WORDS = new RegExp(`^(?:${WORD.source} ?)*$`);', 'playground(linear-regex)'],
-  ['src/raft/near.ts', "import { x } from './any.ts';\nexport const y: number = x;", 'eslint(no-restricted-imports)'],
-  ['src/raft/barrel.ts', "export * from '#raft/any.ts';", 'oxc(no-barrel-file)'],
-  ['src/raft/fallback.ts', 'const x = 1;\nexport default x;', 'import(no-default-export)'],
-  ['src/raft/SHOUT_case.ts', 'export const x = 1;', 'unicorn(filename-case)'],
-  ['src/raft/equal.ts', 'export const same = (a: unknown, b: unknown): boolean => a == b;', 'eslint(eqeqeq)'],
+  ['src/etcd/raft/any.ts', 'export const x: any = 1;', 'typescript(no-explicit-any)'],
+  ['src/etcd/raft/bang.ts', 'export const first = (a: number[]): number => a[0]!;', 'typescript(no-non-null-assertion)'],
+  ['src/etcd/raft/cast.ts', 'export const x = (y: unknown): string => y as string;', 'playground(reasoned-assertion)'],
+  ['src/etcd/raft/todo.ts', '// TODO: finish\nexport const x = 1;', 'playground(planned-todo)'],
+  ['src/etcd/raft/wide.ts', `// ${'word '.repeat(24)}\nexport const x = 1;`, 'playground(short-comment)'],
+  ['src/base/files/blank-lines.ts', String.raw`export const LESSON = /^(?:\s*(?:#.*)?\n)*lesson:/;`, 'playground(linear-regex)'],
+  ['src/base/files/digits.ts', String.raw`export const NUMBER = /^\d*\.?\d+$/;`, 'playground(linear-regex)'],
+  ['src/base/files/trailing.ts', 'export const ZEROS = /0+$/;', 'playground(linear-regex)'],
   [
-    'src/raft/gap.ts',
+    'src/base/files/built.ts',
+    'const WORD = /a+/;\nexport const WORDS = new RegExp(`^(?:${WORD.source} ?)*$`);',
+    'playground(linear-regex)',
+  ],
+  ['src/etcd/raft/near.ts', "import { x } from './any.ts';\nexport const y: number = x;", 'eslint(no-restricted-imports)'],
+  ['src/etcd/raft/barrel.ts', "export * from '#etcd/raft/any.ts';", 'oxc(no-barrel-file)'],
+  ['src/etcd/raft/fallback.ts', 'const x = 1;\nexport default x;', 'import(no-default-export)'],
+  ['src/etcd/raft/SHOUT_case.ts', 'export const x = 1;', 'unicorn(filename-case)'],
+  ['src/etcd/raft/equal.ts', 'export const same = (a: unknown, b: unknown): boolean => a == b;', 'eslint(eqeqeq)'],
+  [
+    'src/etcd/raft/gap.ts',
     "export function f(x: { type: 'a' } | { type: 'b' }): void { switch (x.type) { case 'a': return; } }",
     'typescript(switch-exhaustiveness-check)',
   ],
-  ['src/host/float.ts', 'const f = async (): Promise<void> => {};\nf();', 'typescript(no-floating-promises)'],
-  ['src/ui/Raw.tsx', "document.body.innerHTML = 'x';", 'eslint(no-restricted-properties)'],
-  ['src/ui/Danger.tsx', "export const X = () => <p dangerouslySetInnerHTML={{ __html: 'x' }} />;", 'react(no-danger)'],
-  ['src/ui/run.ts', "eval('1');", 'eslint(no-eval)'],
-  ['src/raft/only.test.ts', "import { it } from 'vitest';\nit.only('x', () => {});", 'vitest(no-focused-tests)'],
-  ['src/raft/skip.test.ts', "import { it } from 'vitest';\nit.skip('x', () => {});", 'vitest(no-disabled-tests)'],
-  ['src/raft/skip-if.test.ts', "import { it } from 'vitest';\nit.skipIf(true)('x', () => {});", 'eslint(no-restricted-properties)'],
-  ['src/server/run-if.test.ts', "import { it } from 'vitest';\nit.runIf(false)('x', () => {});", 'eslint(no-restricted-properties)'],
+  ['src/runtime/float.ts', 'const f = async (): Promise<void> => {};\nf();', 'typescript(no-floating-promises)'],
+  ['src/web/app/layout/Raw.tsx', "document.body.innerHTML = 'x';", 'eslint(no-restricted-properties)'],
+  ['src/web/app/layout/Danger.tsx', "export const X = () => <p dangerouslySetInnerHTML={{ __html: 'x' }} />;", 'react(no-danger)'],
+  ['src/web/app/layout/run.ts', "eval('1');", 'eslint(no-eval)'],
+  ['src/etcd/raft/only.test.ts', "import { it } from 'vitest';\nit.only('x', () => {});", 'vitest(no-focused-tests)'],
+  ['src/etcd/raft/skip.test.ts', "import { it } from 'vitest';\nit.skip('x', () => {});", 'vitest(no-disabled-tests)'],
+  ['src/etcd/raft/skip-if.test.ts', "import { it } from 'vitest';\nit.skipIf(true)('x', () => {});", 'eslint(no-restricted-properties)'],
+  ['src/node/server/run-if.test.ts', "import { it } from 'vitest';\nit.runIf(false)('x', () => {});", 'eslint(no-restricted-properties)'],
 ];
 
 let folder = '';

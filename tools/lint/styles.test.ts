@@ -23,7 +23,7 @@ function withImports(path: string, reached = new Set<string>()): ReadonlySet<str
 const classesIn = (paths: Iterable<string>): ReadonlySet<string> =>
   new Set([...paths].filter((path) => path.endsWith('.css')).flatMap((path) => found(path, /\.([a-zA-Z][\w-]+)(?=[^{}]*\{)/g)));
 
-const ofPage = withImports('src/app/main.tsx');
+const ofPage = withImports('src/web/app/main.tsx');
 const ruled = classesIn(files);
 const loadedLater = [...new Set(files.flatMap((path) => found(path, /import\('#([^']+\.tsx)'\)/g)))].map((name) => `src/${name}`);
 

@@ -10,7 +10,7 @@ const FILES = [
     readdirSync(new URL(top, ROOT), { recursive: true, encoding: 'utf8' }).map((path) => `${top}/${path.replaceAll('\\', '/')}`),
   ),
 ];
-const CODE = FILES.filter((path) => /\.(?:tsx?|mjs|css)$/.test(path) && !path.startsWith('src/api/gen/'));
+const CODE = FILES.filter((path) => /\.(?:tsx?|mjs|css)$/.test(path) && !path.startsWith('src/etcd/api/gen/'));
 const read = (path: string) => readFileSync(new URL(path, ROOT), 'utf8');
 
 it('a folder holds at most 20 files of code', () => {

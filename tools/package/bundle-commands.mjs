@@ -1,5 +1,5 @@
 /**
- * Bundles commands of `src/cli` with all that they need: for the package, and for tests that start them often, since
+ * Bundles commands of `src/node/cli` with all that they need: for the package, and for tests that start them often, since
  * a start from the sources takes two seconds. `node tools/package/bundle-commands.mjs FOLDER NAME…` writes
  * a script of each name into the folder. The path of another module may stand for a name.
  */
@@ -21,7 +21,7 @@ await build({
     outDir,
     target: 'node20',
     rolldownOptions: {
-      input: names.map((name) => (name.endsWith('.ts') ? name : `src/cli/${name}.ts`)),
+      input: names.map((name) => (name.endsWith('.ts') ? name : `src/node/cli/${name}.ts`)),
       output: { entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' },
     },
   },

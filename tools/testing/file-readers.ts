@@ -1,22 +1,22 @@
 /** Every reader of user files, with valid samples for the fuzzer to start from. */
 import { readFileSync } from 'node:fs';
 import { deflateRawSync, gunzipSync, gzipSync } from 'node:zlib';
-import { recordings } from '#cli/incident/recorded.ts';
-import { whatIs } from '#files/kind.ts';
-import { judgeHistory } from '#history/judge.ts';
-import { shownHistory } from '#history/shown-history.ts';
-import { readGivenRun } from '#host/share/link.ts';
-import { readRealSnapshot } from '#host/share/real-snapshot.ts';
-import { answerLogs } from '#incident/answer.ts';
-import { EMPTY_BYTES } from '#kernel/bytes.ts';
-import { readLesson } from '#lesson/read-lesson.ts';
-import { EXAMPLES } from '#possible/examples.ts';
-import { judge } from '#possible/judge.ts';
-import { readDrawing } from '#possible/read-drawing.ts';
+import { recordings } from '#node/cli/incident/recorded.ts';
+import { whatIs } from '#base/files/kind.ts';
+import { judgeHistory } from '#analysis/jepsen/judge.ts';
+import { shownHistory } from '#analysis/jepsen/shown-history.ts';
+import { readGivenRun } from '#runtime/share/link.ts';
+import { readRealSnapshot } from '#runtime/share/real-snapshot.ts';
+import { answerLogs } from '#analysis/incident/answer.ts';
+import { EMPTY_BYTES } from '#base/bytes.ts';
+import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { EXAMPLES } from '#analysis/reachability/examples.ts';
+import { judge } from '#analysis/reachability/judge.ts';
+import { readDrawing } from '#analysis/reachability/read-drawing.ts';
 import { encodeRunSpec } from '#sim/run/spec.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { readProgressFile } from '#store/saved/progress-file.ts';
+import { readProgressFile } from '#web/store/saved/progress-file.ts';
 
 export interface FileReader {
   readonly name: string;
@@ -29,7 +29,7 @@ const fixture = (path: string): Buffer => readFileSync(new URL(`../../${path}`, 
 const texts = (...samples: readonly string[]): Buffer[] => samples.map((sample) => Buffer.from(sample));
 
 const RUN = fixture('e2e/released/version-1/everything.run.json');
-const LESSON = fixture('src/lesson/lessons/26-leases.play');
+const LESSON = fixture('content/lessons/26-leases.play');
 
 const SCENARIO = `# A comment
 play new --nodes 1 --seed 7
@@ -109,7 +109,7 @@ export const FILE_READERS: readonly FileReader[] = [
   {
     name: 'snapshots',
     // Without the trailing SHA-256, which would reject every mutation.
-    samples: [gunzipSync(fixture('src/host/share/testdata/etcd-3.5.db.gz')).subarray(0, -32)],
+    samples: [gunzipSync(fixture('src/runtime/share/testdata/etcd-3.5.db.gz')).subarray(0, -32)],
     accepts: (file) => readRealSnapshot(file, EMPTY_BYTES).type === 'ok',
   },
 ];

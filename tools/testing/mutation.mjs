@@ -14,7 +14,7 @@ import { ROOT } from '../setup.mjs';
 /** Characters of a report's name; file systems take 255 bytes with the ending. */
 const NAME_MAX = 120;
 
-const USAGE = 'usage: npm run mutation -- PATH…, such as src/raft/membership/quorum.ts or src/raft';
+const USAGE = 'usage: npm run mutation -- PATH…, such as src/etcd/raft/membership/quorum.ts or src/etcd/raft';
 
 /** The layer's folder of a path under src; undefined if there is no such path. */
 function layerOf(path) {
@@ -23,7 +23,7 @@ function layerOf(path) {
 }
 
 /** Folders whose tests a layer is held to besides its own: the scripts of the Raft core are its tests too. */
-const MORE_TESTS = { 'src/raft': ['src/cli/conformance/raft'] };
+const MORE_TESTS = { 'src/etcd/raft': ['src/node/conformance/raft'] };
 
 /** What Stryker is to change: never tests, nor what only tests use. */
 function patternsOf(path) {

@@ -1,9 +1,9 @@
 /**
- * A hook of Node's loader that puts `src/host/testing/other-engine.ts` in place of two modules. `vi.mock` reaches only
+ * A hook of Node's loader that puts `src/runtime/testing/other-engine.ts` in place of two modules. `vi.mock` reaches only
  * what vitest loads, so a test with it has to load and optimize a second, slower engine.
  */
 
-const REPLACED = ['#kernel/prng.ts', '#sim/run/engine-version.ts'];
+const REPLACED = ['#base/prng.ts', '#sim/run/engine-version.ts'];
 const STAND_IN = 'host/testing/other-engine.ts';
 
 /** What is imported instead; undefined for all other imports. */

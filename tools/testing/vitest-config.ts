@@ -4,7 +4,11 @@ import { LongestFirst } from './test-order.ts';
 
 const TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx', 'tools/**/*.test.ts'];
 /** Tests that talk to real programs over real sockets, in wall-clock time. */
-const SOCKET_TESTS = ['src/server/**/*.test.ts', 'src/cli/{playground,differential}/*.test.ts', 'src/cli/conformance/**/ports*.test.ts'];
+const SOCKET_TESTS = [
+  'src/node/server/**/*.test.ts',
+  'src/node/cli/{playground,differential}/*.test.ts',
+  'src/node/conformance/**/ports*.test.ts',
+];
 const SKIPPED_TESTS = process.env['SKIP_SLOW_TESTS'] === '1' ? SLOW_TESTS : [];
 const LOADER = new URL('unit-loader.mjs', import.meta.url).href;
 

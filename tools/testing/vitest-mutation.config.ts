@@ -7,7 +7,7 @@ import { standInFor } from './other-engine-hook.mjs';
  * more than the tests. Property tests draw the same cases each time, so that a mutant's fate does not change from run
  * to run.
  */
-const folders = (process.env['MUTATION_TESTS'] ?? 'src/raft').split(',');
+const folders = (process.env['MUTATION_TESTS'] ?? 'src/etcd/raft').split(',');
 
 export default defineConfig({
   // Here vitest loads all modules, and Node's hook sees none.

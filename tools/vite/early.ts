@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { normalizePath, type Plugin } from 'vite';
 
-const ENGINE = normalizePath(fileURLToPath(new URL('../../src/app/engine.ts', import.meta.url)));
+const ENGINE = normalizePath(fileURLToPath(new URL('../../src/web/app/engine.ts', import.meta.url)));
 
 /**
  * Loads the engine's small entry by a tag of its own, before the page's code: the cluster starts while the page is

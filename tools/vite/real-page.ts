@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { normalizePath, type Plugin } from 'vite';
 
-const SOURCE = 'src/app/real.html';
+const SOURCE = 'src/web/app/real.html';
 const inProject = (path: string): string => normalizePath(fileURLToPath(new URL(`../../${path}`, import.meta.url)));
 
 /** Vite writes a page where its input lies, so the input is named as if it lay beside index.html. */

@@ -1,6 +1,6 @@
 /** Processes that programs started: their beginning, and signals from the terminal that reach them. */
 
-import type { EventId } from '#kernel/brand.ts';
+import type { EventId } from '#base/brand.ts';
 import type { AgendaItem } from '#sim/state/agenda.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { launchProcess, settleProcesses, stepProcess } from '#sim/clients/process.ts';

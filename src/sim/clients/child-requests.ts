@@ -3,12 +3,12 @@
  * `exec` take their time.
  */
 
-import type { ProgramEffect, ProgramEvent } from '#ctl/program.ts';
-import { millis, type EventId } from '#kernel/brand.ts';
+import type { ProgramEffect, ProgramEvent } from '#terminal/program.ts';
+import { millis, type EventId } from '#base/brand.ts';
 import type { ClientActor, Process } from '#sim/state/client.ts';
 import { toGrid } from '#sim/state/links.ts';
 import type { WorldCore } from '#sim/state/world-core.ts';
-import { HOME, resolvePath } from '#ctl/file-request.ts';
+import { HOME, resolvePath } from '#terminal/file-request.ts';
 
 const SPAWN_MICROS = millis(1);
 /** Children of one process at a time, and generations below a terminal. */

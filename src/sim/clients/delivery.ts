@@ -3,13 +3,13 @@
  * program, or a loss.
  */
 
-import { CERTIFICATE_MARK, certificateToken, type InboxItem } from '#etcd/contract/step.ts';
-import type { CallEvent } from '#ctl/program.ts';
-import { methodByPath } from '#api/rpc.ts';
-import { unreachable } from '#kernel/assert.ts';
-import type { EventId } from '#kernel/brand.ts';
-import { extended } from '#kernel/plain.ts';
-import type { Reply } from '#etcd/contract/step.ts';
+import { CERTIFICATE_MARK, certificateToken, type InboxItem } from '#etcd/server/contract/step.ts';
+import type { CallEvent } from '#terminal/program.ts';
+import { methodByPath } from '#etcd/api/rpc.ts';
+import { unreachable } from '#base/assert.ts';
+import type { EventId } from '#base/brand.ts';
+import { extended } from '#base/plain.ts';
+import type { Reply } from '#etcd/server/contract/step.ts';
 import type { AgendaItem, CallItem, Flight } from '#sim/state/agenda.ts';
 import { TAKEN_BYTES, type Call, type ClientActor } from '#sim/state/client.ts';
 import { startChild } from '#sim/clients/child-process.ts';
@@ -17,7 +17,7 @@ import { stepProcess } from '#sim/clients/process.ts';
 import { repeatCall, repeatLater } from '#sim/network/retry-policy.ts';
 import { FROZEN_INBOX_MAX, type Slot } from '#sim/state/slot.ts';
 import { urlAt } from '#sim/state/endpoint.ts';
-import { versionRules } from '#etcd/contract/versions.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
 import { greet } from '#sim/network/secure.ts';
 import { probePeers, tellConnections } from '#sim/network/probes.ts';
 import { confirmSnapshot, reportLoss, sendBreak, sendCallItem } from '#sim/network/sending.ts';

@@ -1,14 +1,14 @@
 /** Processes of clients: starting a program, giving it events, doing what it asks for. */
 
-import type { ProgramEffect, ProgramEvent, ProgramStep } from '#ctl/program.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
-import { present, unreachable } from '#kernel/assert.ts';
-import { millis, type EventId } from '#kernel/brand.ts';
-import { bytesOfText, EMPTY_BYTES, type Bytes } from '#kernel/bytes.ts';
-import { encodePlain } from '#kernel/plain.ts';
+import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
+import { present, unreachable } from '#base/assert.ts';
+import { millis, type EventId } from '#base/brand.ts';
+import { bytesOfText, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { encodePlain } from '#base/plain.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { reachChild, spawnChild } from '#sim/clients/child-requests.ts';
-import type { CallId } from '#etcd/contract/step.ts';
+import type { CallId } from '#etcd/server/contract/step.ts';
 import type { CallItem } from '#sim/state/agenda.ts';
 import { callFrom, processFrom, type Call, type ClientActor, type Parent, type Process } from '#sim/state/client.ts';
 import { doFile } from '#sim/files/process-files.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
-import type { WorldCommand } from '#ctl/world-command.ts';
-import { fromUtf8 } from '#kernel/bytes.ts';
-import { simTime } from '#kernel/brand.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
+import { fromUtf8 } from '#base/bytes.ts';
+import { simTime } from '#base/brand.ts';
 import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { playInstant, playUntil } from '#sim/hosts/player.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 
-import { fromUtf8 } from '#kernel/bytes.ts';
-import { simTime } from '#kernel/brand.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
+import { fromUtf8 } from '#base/bytes.ts';
+import { simTime } from '#base/brand.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
 import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playUntil } from '#sim/hosts/player.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 
-import { parsePredicate } from '#ctl/predicate/predicate-parser.ts';
-import type { DiskAnswer, LeasesAnswer, MembersAnswer, RaftAnswer, WatchersAnswer } from '#etcd/contract/inspection.ts';
-import { simTime } from '#kernel/brand.ts';
-import { fromUtf8 } from '#kernel/bytes.ts';
+import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
+import type { DiskAnswer, LeasesAnswer, MembersAnswer, RaftAnswer, WatchersAnswer } from '#etcd/server/contract/inspection.ts';
+import { simTime } from '#base/brand.ts';
+import { fromUtf8 } from '#base/bytes.ts';
 import { Condition } from '#sim/conditions/condition.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playUntil } from '#sim/hosts/player.ts';
@@ -12,7 +12,7 @@ import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
 import { World } from '#sim/world/world.ts';
 
-/** Answers are plain data of the type that src/etcd/contract/inspection.ts gives for the question. */
+/** Answers are plain data of the type that src/etcd/server/contract/inspection.ts gives for the question. */
 interface AnswerOf {
   readonly raft: RaftAnswer;
   readonly members: MembersAnswer;

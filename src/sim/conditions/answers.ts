@@ -4,12 +4,12 @@
  * question that has no answer yet is noted, the driver fetches it, and the condition is evaluated again.
  */
 
-import { evaluate, workingLeader, type PredicateMember, type PredicateWorld } from '#ctl/predicate/predicate-eval.ts';
-import type { Outcome, Predicate } from '#ctl/predicate/predicate.ts';
-import type { Inspection } from '#etcd/contract/step.ts';
-import { prefixEnd } from '#ctl/etcdctl/kv-ops.ts';
-import { bytesOfText, EMPTY_BYTES, textOfBytes } from '#kernel/bytes.ts';
-import type { Plain } from '#kernel/plain.ts';
+import { evaluate, workingLeader, type PredicateMember, type PredicateWorld } from '#terminal/predicate/predicate-eval.ts';
+import type { Outcome, Predicate } from '#terminal/predicate/predicate.ts';
+import type { Inspection } from '#etcd/server/contract/step.ts';
+import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
+import { bytesOfText, EMPTY_BYTES, textOfBytes } from '#base/bytes.ts';
+import type { Plain } from '#base/plain.ts';
 import { faultsInForce } from '#sim/faults/in-force.ts';
 import { momentOf, type MomentEvents } from '#sim/conditions/moment-events.ts';
 import { clientOfProcess, type ProcessEnd } from '#sim/state/world-core.ts';

@@ -3,9 +3,9 @@
  * what it saw, for statements about change, and asks a member again only when the member has done something since.
  */
 
-import { hasMoments } from '#ctl/predicate/predicate-eval.ts';
-import type { Predicate } from '#ctl/predicate/predicate.ts';
-import type { Plain } from '#kernel/plain.ts';
+import { hasMoments } from '#terminal/predicate/predicate-eval.ts';
+import type { Predicate } from '#terminal/predicate/predicate.ts';
+import type { Plain } from '#base/plain.ts';
 import { evaluateOn, questionKey, type Answers, type Question } from '#sim/conditions/answers.ts';
 import type { World } from '#sim/world/world.ts';
 

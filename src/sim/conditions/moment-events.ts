@@ -3,11 +3,11 @@
  * moment only.
  */
 
-import { LOG_LINES } from '#etcd/contract/log-lines.ts';
-import { eventActor } from '#kernel/brand.ts';
-import { RAFT_EVENTS } from '#raft/event.ts';
-import { decodeEvent } from '#raft/codec/event-codec.ts';
-import { decodeTrace, TRACE_SCHEMA, type TraceEvent } from '#trace/event.ts';
+import { LOG_LINES } from '#etcd/server/contract/log-lines.ts';
+import { eventActor } from '#base/brand.ts';
+import { RAFT_EVENTS } from '#etcd/raft/event.ts';
+import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
+import { decodeTrace, TRACE_SCHEMA, type TraceEvent } from '#etcd/trace/event.ts';
 import type { World } from '#sim/world/world.ts';
 
 /** Kinds that `event` knows: those of the trace, and those of the Raft core's own events. */

@@ -1,7 +1,7 @@
 /** What a wrong decision can lead to: the guarantee that it puts at risk, by its name in docs/checkers.md, or none. */
 
-import type { Decision, Guarantee, OwnReason, QuestionKind } from '#kernel/decision.ts';
-import type { Message } from '#raft/message.ts';
+import type { Decision, Guarantee, OwnReason, QuestionKind } from '#base/decision.ts';
+import type { Message } from '#etcd/raft/message.ts';
 import type { OwnStep } from '#sim/deciding/own-step.ts';
 import type { Standing } from '#sim/deciding/question.ts';
 

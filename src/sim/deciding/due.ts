@@ -3,16 +3,16 @@
  * member, so that its own step is known, and the run itself does not change.
  */
 
-import type { ProgramRegistry } from '#ctl/program.ts';
-import type { RaftAnswer } from '#etcd/contract/inspection.ts';
-import { openEnvelope } from '#etcd/contract/envelope.ts';
-import type { InboxItem, MemberStatus, StepInput } from '#etcd/contract/step.ts';
-import type { Decision, QuestionKind } from '#kernel/decision.ts';
-import { DecodeError } from '#kernel/codec.ts';
-import { decodeEvent } from '#raft/codec/event-codec.ts';
-import type { RaftEvent } from '#raft/event.ts';
-import type { Message } from '#raft/message.ts';
-import { decodeMessage } from '#raft/codec/message-codec.ts';
+import type { ProgramRegistry } from '#terminal/program.ts';
+import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import { openEnvelope } from '#etcd/server/contract/envelope.ts';
+import type { InboxItem, MemberStatus, StepInput } from '#etcd/server/contract/step.ts';
+import type { Decision, QuestionKind } from '#base/decision.ts';
+import { DecodeError } from '#base/codec.ts';
+import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
+import type { RaftEvent } from '#etcd/raft/event.ts';
+import type { Message } from '#etcd/raft/message.ts';
+import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { ownStep, type OwnStep } from '#sim/deciding/own-step.ts';
 import { choicesFor, questionOf, type Standing } from '#sim/deciding/question.ts';
@@ -20,7 +20,7 @@ import type { Flight } from '#sim/state/agenda.ts';
 import type { MemberCheckpoint, RestoreInfo } from '#sim/state/node-host.ts';
 import { restoreInfo } from '#sim/world/checkpoint.ts';
 import { World } from '#sim/world/world.ts';
-import { decodeTrace } from '#trace/event.ts';
+import { decodeTrace } from '#etcd/trace/event.ts';
 
 /** A decision that a member is about to take. */
 export interface Question {

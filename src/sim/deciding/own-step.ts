@@ -1,8 +1,8 @@
 /** What a member does with a message by itself, and why: read from the events of its Raft core, which took the step. */
 
-import type { Decision, OwnReason, QuestionKind } from '#kernel/decision.ts';
-import type { RaftEvent, RaftEventType } from '#raft/event.ts';
-import type { Message } from '#raft/message.ts';
+import type { Decision, OwnReason, QuestionKind } from '#base/decision.ts';
+import type { RaftEvent, RaftEventType } from '#etcd/raft/event.ts';
+import type { Message } from '#etcd/raft/message.ts';
 import type { Standing } from '#sim/deciding/question.ts';
 
 export interface OwnStep {

@@ -1,10 +1,10 @@
 /** Which messages ask a member to decide something, and what it can do with them. */
 
 import { describe, expect, it } from 'vitest';
-import type { QuestionKind } from '#kernel/decision.ts';
-import type { RaftAnswer } from '#etcd/contract/inspection.ts';
-import type { MemberStatus } from '#etcd/contract/step.ts';
-import type { Message, MessageType } from '#raft/message.ts';
+import type { QuestionKind } from '#base/decision.ts';
+import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import type { MemberStatus } from '#etcd/server/contract/step.ts';
+import type { Message, MessageType } from '#etcd/raft/message.ts';
 import { choicesFor, questionOf, type Standing } from '#sim/deciding/question.ts';
 
 /** etcd-1 of three in term 3, with a log up to entry 9 of term 3, committed up to 8. */

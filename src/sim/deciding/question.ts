@@ -3,10 +3,10 @@
  * the leader that it follows, an acknowledgement that is known already.
  */
 
-import type { Decision, QuestionKind } from '#kernel/decision.ts';
-import type { RaftAnswer } from '#etcd/contract/inspection.ts';
-import type { MemberStatus } from '#etcd/contract/step.ts';
-import type { Message, MsgApp, MsgAppResp, MsgHeartbeat, MsgSnap, MsgVoteResp } from '#raft/message.ts';
+import type { Decision, QuestionKind } from '#base/decision.ts';
+import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import type { MemberStatus } from '#etcd/server/contract/step.ts';
+import type { Message, MsgApp, MsgAppResp, MsgHeartbeat, MsgSnap, MsgVoteResp } from '#etcd/raft/message.ts';
 
 /** What a member knows of itself when the message comes. */
 export interface Standing {

@@ -1,6 +1,6 @@
 /** Clocks of members and clients that run fast or slow, or tell another time of day. */
 
-import type { EventId } from '#kernel/brand.ts';
+import type { EventId } from '#base/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { toGrid } from '#sim/state/links.ts';
 import { memberTime, type Slot } from '#sim/state/slot.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { CRASH_POINT_NAMES, type CrashPoint } from '#etcd/contract/crash-points.ts';
+import { CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { playLines } from '#sim/testing/play-lines.ts';
 
 const NEW = 'play new --nodes 3 --seed 8 --snapshot-count 20 --catch-up-entries 3';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { LOG_LINES } from '#etcd/contract/log-lines.ts';
+import { LOG_LINES } from '#etcd/server/contract/log-lines.ts';
 import { playLines, type PlayedLines } from '#sim/testing/play-lines.ts';
 
 const BOOT = ['play new --nodes 3 --seed 8', 'play until "leader and voters = 3 on all"', 'play run 2s'];

@@ -1,17 +1,17 @@
 /**
  * The members' disks: how long a write takes, what is wrong with one, and what a loss of power leaves. The files
- * themselves are the member's (src/wal).
+ * themselves are the member's (src/etcd/wal).
  */
 
-import type { DiskSettings } from '#ctl/world-command.ts';
-import type { SaveRequest } from '#etcd/contract/step.ts';
-import type { EventId } from '#kernel/brand.ts';
+import type { DiskSettings } from '#terminal/world-command.ts';
+import type { SaveRequest } from '#etcd/server/contract/step.ts';
+import type { EventId } from '#base/brand.ts';
 import { settingText } from '#sim/run/setting-text.ts';
 import { drawLatency } from '#sim/state/links.ts';
 import type { DiskFate } from '#sim/state/node-host.ts';
 import type { Slot } from '#sim/state/slot.ts';
 import { nowOf, type WorldCore } from '#sim/state/world-core.ts';
-import type { FlipPlace } from '#wal/disk-faults.ts';
+import type { FlipPlace } from '#etcd/wal/disk-faults.ts';
 
 /** Bytes of an unflushed write that a power loss may leave behind, at most. */
 const TORN_BYTES_MAX = 4096;

@@ -3,7 +3,7 @@
  * broken.
  */
 
-import type { EventId } from '#kernel/brand.ts';
+import type { EventId } from '#base/brand.ts';
 import { mendClock } from '#sim/faults/clocks.ts';
 import { changeDisk } from '#sim/faults/disks.ts';
 import { disarmMember, thawClient, thawMember } from '#sim/faults/processes.ts';

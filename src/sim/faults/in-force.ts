@@ -1,7 +1,7 @@
 /** What is broken on purpose in a world now, one item each: for `play status`, conditions and mending. */
 
-import { timeText } from '#ctl/text/time-text.ts';
-import { rangeText } from '#ctl/world-command-line.ts';
+import { timeText } from '#terminal/text/time-text.ts';
+import { rangeText } from '#terminal/world-command-line.ts';
 import { isPlain, sameLatency, type Link } from '#sim/state/links.ts';
 import type { MemberClock, Slot } from '#sim/state/slot.ts';
 import { actorName, type WorldCore } from '#sim/state/world-core.ts';

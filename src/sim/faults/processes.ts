@@ -3,9 +3,9 @@
  * Each assumes that it was checked to be possible.
  */
 
-import type { Halt, MemberConfig, RemoteCluster } from '#etcd/contract/step.ts';
-import type { CrashPoint } from '#etcd/contract/crash-points.ts';
-import type { EventId } from '#kernel/brand.ts';
+import type { Halt, MemberConfig, RemoteCluster } from '#etcd/server/contract/step.ts';
+import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
+import type { EventId } from '#base/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { lossOfPower, settleFate } from '#sim/faults/disks.ts';
 import { releaseClient, releaseMember } from '#sim/clients/delivery.ts';

@@ -1,10 +1,10 @@
 /** The world command `file`: what a shell's redirections, `rm` and `mkdir` do to the machine's files. */
 
 import type { Plan } from '#sim/state/plan.ts';
-import { fromBase64 } from '#kernel/text/base64.ts';
-import type { PlainFileRequest } from '#ctl/file-request.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
-import { utf8, type Bytes } from '#kernel/bytes.ts';
+import { fromBase64 } from '#base/text/base64.ts';
+import type { PlainFileRequest } from '#terminal/file-request.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
+import { utf8, type Bytes } from '#base/bytes.ts';
 import { doRequest } from '#sim/files/process-files.ts';
 import { nowOf, type WorldCore } from '#sim/state/world-core.ts';
 

@@ -4,8 +4,8 @@
  * becomes a member's when a process starts on it.
  */
 
-import { HOME, resolvePath, type FileAnswer } from '#ctl/file-request.ts';
-import type { Bytes } from '#kernel/bytes.ts';
+import { HOME, resolvePath, type FileAnswer } from '#terminal/file-request.ts';
+import type { Bytes } from '#base/bytes.ts';
 import type { Files } from '#sim/state/files.ts';
 import type { Slot } from '#sim/state/slot.ts';
 import { isRunning, type WorldCore } from '#sim/state/world-core.ts';

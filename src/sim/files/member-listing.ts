@@ -1,7 +1,7 @@
 /** What `ls` shows of members' data directories. */
 
-import { fileFailure, resolvePath, type FileAnswer, type FolderEntry } from '#ctl/file-request.ts';
-import type { DiskAnswer } from '#etcd/contract/inspection.ts';
+import { fileFailure, resolvePath, type FileAnswer, type FolderEntry } from '#terminal/file-request.ts';
+import type { DiskAnswer } from '#etcd/server/contract/inspection.ts';
 import { MEMBER_FOLDER, ownDirectories } from '#sim/files/member-files.ts';
 import type { WorldCore } from '#sim/state/world-core.ts';
 

@@ -1,6 +1,6 @@
 /** `mv` of the data directory of a member that does not run: how runbooks put it aside before a restore. */
 
-import { resolvePath } from '#ctl/file-request.ts';
+import { resolvePath } from '#terminal/file-request.ts';
 import { isMemberPath, memberPath } from '#sim/files/member-files.ts';
 import { databaseIn, setDatabase, type Slot } from '#sim/state/slot.ts';
 import { isRunning, type WorldCore } from '#sim/state/world-core.ts';

@@ -1,8 +1,8 @@
 /** What programs do with the machine's files. */
 
-import { fileFailure, HOME, resolvePath, type FileAnswer, type PlainFileRequest } from '#ctl/file-request.ts';
-import type { ProgramEffect } from '#ctl/program.ts';
-import type { EventId } from '#kernel/brand.ts';
+import { fileFailure, HOME, resolvePath, type FileAnswer, type PlainFileRequest } from '#terminal/file-request.ts';
+import type { ProgramEffect } from '#terminal/program.ts';
+import type { EventId } from '#base/brand.ts';
 import type { ClientActor, Process } from '#sim/state/client.ts';
 import { restoreDirectory } from '#sim/files/restore-directory.ts';
 import { directoriesUnder, folderOf, isMemberPath, memberPath, missingFolder, readForProgram } from '#sim/files/member-files.ts';

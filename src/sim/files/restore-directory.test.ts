@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 
-import type { RestoreRequest } from '#ctl/restore-request.ts';
-import { encodeImage, freshMachine } from '#etcd/snapshot/image.ts';
-import { encodeDatabase, encodeSnapshotFile } from '#etcd/snapshot/file.ts';
-import { simTime } from '#kernel/brand.ts';
+import type { RestoreRequest } from '#terminal/restore-request.ts';
+import { encodeImage, freshMachine } from '#etcd/server/snapshot/image.ts';
+import { encodeDatabase, encodeSnapshotFile } from '#etcd/server/snapshot/file.ts';
+import { simTime } from '#base/brand.ts';
 import { restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playUntil } from '#sim/hosts/player.ts';

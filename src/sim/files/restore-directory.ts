@@ -3,10 +3,10 @@
  * machine, until a member starts on it.
  */
 
-import { resolvePath } from '#ctl/file-request.ts';
-import type { RestoreAnswer, RestoreRequest } from '#ctl/restore-request.ts';
-import { formatId } from '#etcd/contract/ids.ts';
-import { refuseRestore, restoreSnapshot } from '#etcd/start/restore.ts';
+import { resolvePath } from '#terminal/file-request.ts';
+import type { RestoreAnswer, RestoreRequest } from '#terminal/restore-request.ts';
+import { formatId } from '#etcd/server/contract/ids.ts';
+import { refuseRestore, restoreSnapshot } from '#etcd/server/start/restore.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { isMemberPath, MEMBER_FOLDER, readForProgram } from '#sim/files/member-files.ts';
 import { memberConfig } from '#sim/run/options.ts';

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playUntil } from '#sim/hosts/player.ts';
-import { fromUtf8 } from '#kernel/bytes.ts';
-import { simTime } from '#kernel/brand.ts';
+import { fromUtf8 } from '#base/bytes.ts';
+import { simTime } from '#base/brand.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';

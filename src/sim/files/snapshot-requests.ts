@@ -1,7 +1,7 @@
 /** What etcdctl and etcdutl do with snapshots among the machine's files: the engine reads them. */
 
-import type { FileAnswer, SnapshotStatusRequest } from '#ctl/file-request.ts';
-import { snapshotStatus } from '#etcd/snapshot/status.ts';
+import type { FileAnswer, SnapshotStatusRequest } from '#terminal/file-request.ts';
+import { snapshotStatus } from '#etcd/server/snapshot/status.ts';
 import { readForProgram } from '#sim/files/member-files.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import type { WorldCore } from '#sim/state/world-core.ts';

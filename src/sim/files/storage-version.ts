@@ -1,11 +1,11 @@
 /** The storage version of a data directory, as `etcdutl migrate` reads and sets it. */
 
-import { fileFailure, type FileAnswer, type StorageRequest } from '#ctl/file-request.ts';
-import { versionRules } from '#etcd/contract/versions.ts';
-import { decodeSnapshotFile, encodeDatabase } from '#etcd/snapshot/file.ts';
-import { decodeImage, encodeImage } from '#etcd/snapshot/image.ts';
-import { OLDEST_STORAGE } from '#etcd/state/parts.ts';
-import { DecodeError } from '#kernel/codec.ts';
+import { fileFailure, type FileAnswer, type StorageRequest } from '#terminal/file-request.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import { decodeSnapshotFile, encodeDatabase } from '#etcd/server/snapshot/file.ts';
+import { decodeImage, encodeImage } from '#etcd/server/snapshot/image.ts';
+import { OLDEST_STORAGE } from '#etcd/server/state/parts.ts';
+import { DecodeError } from '#base/codec.ts';
 import { DATABASE, memberPath } from '#sim/files/member-files.ts';
 import { databaseIn, directoryOf, setDatabase } from '#sim/state/slot.ts';
 import { isRunning, type WorldCore } from '#sim/state/world-core.ts';

@@ -5,13 +5,13 @@
  * must match byte for byte.
  */
 
-import type { ProgramRegistry } from '#ctl/program.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
-import type { Inspection } from '#etcd/contract/step.ts';
-import { AssertionError, assert } from '#kernel/assert.ts';
-import { simTime } from '#kernel/brand.ts';
-import { encodePlain, type Plain } from '#kernel/plain.ts';
-import { equalBytes } from '#kernel/bytes.ts';
+import type { ProgramRegistry } from '#terminal/program.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
+import type { Inspection } from '#etcd/server/contract/step.ts';
+import { AssertionError, assert } from '#base/assert.ts';
+import { simTime } from '#base/brand.ts';
+import { encodePlain, type Plain } from '#base/plain.ts';
+import { equalBytes } from '#base/bytes.ts';
 import { decodeCheckpoint, encodeCheckpoint, restoreInfo } from '#sim/world/checkpoint.ts';
 import type { MemberCheckpoint, MemberResult, MemberWork, RestoreInfo, SyncNodeHost } from '#sim/state/node-host.ts';
 import { playUntil } from '#sim/hosts/player.ts';

@@ -3,8 +3,8 @@
  * workers, and both give the same trace.
  */
 
-import type { SimTime } from '#kernel/brand.ts';
-import type { Plain } from '#kernel/plain.ts';
+import type { SimTime } from '#base/brand.ts';
+import type { Plain } from '#base/plain.ts';
 import type { MemberResult } from '#sim/state/node-host.ts';
 import type { Condition } from '#sim/conditions/condition.ts';
 import type { Question } from '#sim/conditions/answers.ts';

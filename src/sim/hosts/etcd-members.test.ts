@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { simTime } from '#kernel/brand.ts';
+import { simTime } from '#base/brand.ts';
 import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playUntil } from '#sim/hosts/player.ts';
@@ -9,7 +9,7 @@ import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
 import { World } from '#sim/world/world.ts';
-import { decodeTrace, type TraceEvent } from '#trace/event.ts';
+import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 
 const etcdctl = (ms: number, process: string, ...words: string[]): TimedCommand => ({
   at: ms * 1000,

@@ -1,11 +1,11 @@
 /** etcd members on memory disks, for the in-process host. */
 
-import type { MemberConfig, StartInfo } from '#etcd/contract/step.ts';
-import { Member } from '#etcd/member/member.ts';
+import type { MemberConfig, StartInfo } from '#etcd/server/contract/step.ts';
+import { Member } from '#etcd/server/member/member.ts';
 import { InProcessHost, type MemberKind } from '#sim/hosts/in-process-host.ts';
-import { damageDisk } from '#wal/damage.ts';
-import { replaceFolder } from '#wal/folder-disk.ts';
-import { MemoryDisk } from '#wal/memory-disk.ts';
+import { damageDisk } from '#etcd/wal/damage.ts';
+import { replaceFolder } from '#etcd/wal/folder-disk.ts';
+import { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 
 export const ETCD_KIND: MemberKind<Member, MemoryDisk> = {
   newDisk: () => new MemoryDisk(),

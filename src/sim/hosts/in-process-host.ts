@@ -1,13 +1,13 @@
 /** Members in the same thread, answering at once: for tests, chaos, headless runs and seeks. */
 
-import type { Inspection, MemberConfig, StartInfo, StepInput, StepOutput } from '#etcd/contract/step.ts';
-import { assert, present } from '#kernel/assert.ts';
-import type { Bytes } from '#kernel/bytes.ts';
-import type { Plain } from '#kernel/plain.ts';
-import type { DiskDamage } from '#wal/disk-faults.ts';
+import type { Inspection, MemberConfig, StartInfo, StepInput, StepOutput } from '#etcd/server/contract/step.ts';
+import { assert, present } from '#base/assert.ts';
+import type { Bytes } from '#base/bytes.ts';
+import type { Plain } from '#base/plain.ts';
+import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
 import type { DiskFate, MemberCheckpoint, RestoreInfo, SyncNodeHost } from '#sim/state/node-host.ts';
 
-/** A running member: `Member` of `#etcd/member/member.ts`, or a toy of a test. */
+/** A running member: `Member` of `#etcd/server/member/member.ts`, or a toy of a test. */
 export interface MemberMachine {
   step(input: StepInput): StepOutput;
   inspect(question: Inspection): Plain;

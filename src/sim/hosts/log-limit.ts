@@ -4,10 +4,10 @@
  */
 
 import type { World } from '#sim/world/world.ts';
-import type { Disk } from '#wal/disk.ts';
-import { folderDisk } from '#wal/folder-disk.ts';
-import { parseSnapshotName } from '#wal/segment-name.ts';
-import { listSegments } from '#wal/wal.ts';
+import type { Disk } from '#etcd/wal/disk.ts';
+import { folderDisk } from '#etcd/wal/folder-disk.ts';
+import { parseSnapshotName } from '#etcd/wal/segment-name.ts';
+import { listSegments } from '#etcd/wal/wal.ts';
 
 const WAL_BYTES_MAX = 16 * 1024 * 1024;
 

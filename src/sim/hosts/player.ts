@@ -1,6 +1,6 @@
 /** Plays a world on members that answer at once. */
 
-import type { SimTime } from '#kernel/brand.ts';
+import type { SimTime } from '#base/brand.ts';
 import { performWork, type MemberResult, type SyncNodeHost } from '#sim/state/node-host.ts';
 import type { Instant, World } from '#sim/world/world.ts';
 

@@ -3,7 +3,7 @@
  * messages is in sending.ts.
  */
 
-import type { WorldCommand } from '#ctl/world-command.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
 import { settleLinks } from '#sim/network/sending.ts';
 import { settingText } from '#sim/run/setting-text.ts';
 import { resolveTargets, type Target } from '#sim/state/names.ts';

@@ -2,8 +2,8 @@
  * Faults on a single Raft message in flight, named by the event that sent it, and what its receiver is to do with it.
  */
 
-import type { WorldCommand } from '#ctl/world-command.ts';
-import type { EventId } from '#kernel/brand.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
+import type { EventId } from '#base/brand.ts';
 import type { AgendaEntry, AgendaItem, Flight } from '#sim/state/agenda.ts';
 import { toGrid } from '#sim/state/links.ts';
 import { nowOf, type WorldCore } from '#sim/state/world-core.ts';

@@ -3,11 +3,11 @@
  * of the two starts: a certificate that expires while both run is noticed at the next restart, as in etcd.
  */
 
-import { MICROS_PER_SECOND } from '#kernel/brand.ts';
-import { goQuote } from '#kernel/text/go-quote.ts';
-import type { Certificate } from '#tls/certificate.ts';
-import { NO_HANDSHAKE, shakeHands } from '#tls/handshake.ts';
-import { goProblem, goText } from '#tls/verify.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
+import { goQuote } from '#base/text/go-quote.ts';
+import type { Certificate } from '#base/tls/certificate.ts';
+import { NO_HANDSHAKE, shakeHands } from '#base/tls/handshake.ts';
+import { goProblem, goText } from '#base/tls/verify.ts';
 import { complain, libraryOf, peerPort, secondsAt, serverAt, type Complaint } from '#sim/network/secure.ts';
 import { hostOf } from '#sim/state/endpoint.ts';
 import type { Flight } from '#sim/state/agenda.ts';

@@ -3,7 +3,7 @@
  * is told, when it hears from a peer anyway: what comes out is the smoothed time, and costs no message.
  */
 
-import type { EventId } from '#kernel/brand.ts';
+import type { EventId } from '#base/brand.ts';
 import type { Link } from '#sim/state/links.ts';
 import { worldTime, type Slot } from '#sim/state/slot.ts';
 import { isRunning, type WorldCore } from '#sim/state/world-core.ts';

@@ -4,8 +4,8 @@
  * done the first time is then done twice.
  */
 
-import { KVService, LeaseService } from '#api/rpc.ts';
-import { millis, type EventId } from '#kernel/brand.ts';
+import { KVService, LeaseService } from '#etcd/api/rpc.ts';
+import { millis, type EventId } from '#base/brand.ts';
 import type { AgendaItem } from '#sim/state/agenda.ts';
 import type { Call, ClientActor } from '#sim/state/client.ts';
 import { toGrid } from '#sim/state/links.ts';

@@ -4,17 +4,17 @@
  * launched with https and no certificate speaks plainly, as in older runs.
  */
 
-import type { Connection } from '#ctl/program.ts';
-import { HOME, resolvePath } from '#ctl/file-request.ts';
-import type { LogLineName } from '#etcd/contract/log-lines.ts';
-import type { MemberConfig } from '#etcd/contract/step.ts';
-import { fromUtf8 } from '#kernel/bytes.ts';
-import { isFrom } from '#kernel/profile.ts';
-import type { Plain } from '#kernel/plain.ts';
-import type { Certificate } from '#tls/certificate.ts';
-import { readAuthorities, readPair, type Loaded } from '#tls/files.ts';
-import { AT_TLS_PORT, atPlainPort, NO_HANDSHAKE, shakeHands, type ConnectionFailure, type TlsServer } from '#tls/handshake.ts';
-import { isAddress, selfSigned } from '#tls/issue.ts';
+import type { Connection } from '#terminal/program.ts';
+import { HOME, resolvePath } from '#terminal/file-request.ts';
+import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
+import type { MemberConfig } from '#etcd/server/contract/step.ts';
+import { fromUtf8 } from '#base/bytes.ts';
+import { isFrom } from '#base/profile.ts';
+import type { Plain } from '#base/plain.ts';
+import type { Certificate } from '#base/tls/certificate.ts';
+import { readAuthorities, readPair, type Loaded } from '#base/tls/files.ts';
+import { AT_TLS_PORT, atPlainPort, NO_HANDSHAKE, shakeHands, type ConnectionFailure, type TlsServer } from '#base/tls/handshake.ts';
+import { isAddress, selfSigned } from '#base/tls/issue.ts';
 import { hostOf, memberAt, urlAt } from '#sim/state/endpoint.ts';
 import type { Files } from '#sim/state/files.ts';
 import type { MemberClock, Slot } from '#sim/state/slot.ts';

@@ -4,9 +4,9 @@
  * segments until it is mended, loss delays them.
  */
 
-import type { OutMessage, Reply } from '#etcd/contract/step.ts';
-import { millis, type EventId, type NodeId } from '#kernel/brand.ts';
-import type { ConnectionFailure } from '#tls/handshake.ts';
+import type { OutMessage, Reply } from '#etcd/server/contract/step.ts';
+import { millis, type EventId, type NodeId } from '#base/brand.ts';
+import type { ConnectionFailure } from '#base/tls/handshake.ts';
 import { peerComplaints, refusePeers } from '#sim/network/peer-tls.ts';
 import type { AgendaItem, CallItem, Flight, Loss } from '#sim/state/agenda.ts';
 import { HELD_MAX, drawLatency, isClient, sendMicros, toGrid, type Link } from '#sim/state/links.ts';

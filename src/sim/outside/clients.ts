@@ -5,8 +5,8 @@
  * ended, so that one program keeps its name, and the faults that lie on it, when it dials again.
  */
 
-import type { CallEvent } from '#ctl/program.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
+import type { CallEvent } from '#terminal/program.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
 import { outsideLine, type OutsideInput } from '#sim/outside/input.ts';
 import { ClientNames } from '#sim/outside/names.ts';
 import { OUTSIDE_PROGRAM } from '#sim/outside/program.ts';

@@ -5,8 +5,8 @@
 
 import * as v from 'valibot';
 
-import { base64, fromBase64 } from '#kernel/text/base64.ts';
-import type { Bytes } from '#kernel/bytes.ts';
+import { base64, fromBase64 } from '#base/text/base64.ts';
+import type { Bytes } from '#base/bytes.ts';
 
 /** `call` is the number that the connection gives to a call. */
 export type OutsideInput =

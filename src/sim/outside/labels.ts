@@ -3,12 +3,12 @@
  * these do not have.
  */
 
-import { messageFromJson } from '#api/json/decode.ts';
-import { gatewayMethod } from '#api/json/gateway.ts';
-import { KVService, methodByPath } from '#api/rpc.ts';
-import { WireError } from '#api/wire.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
-import { fromUtf8 } from '#kernel/bytes.ts';
+import { messageFromJson } from '#etcd/api/json/decode.ts';
+import { gatewayMethod } from '#etcd/api/json/gateway.ts';
+import { KVService, methodByPath } from '#etcd/api/rpc.ts';
+import { WireError } from '#etcd/api/wire.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
+import { fromUtf8 } from '#base/bytes.ts';
 import { readOutsideInput, type OutsideInput } from '#sim/outside/input.ts';
 import { OUTSIDE_PROGRAM } from '#sim/outside/program.ts';
 

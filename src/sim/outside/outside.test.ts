@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
-import { simTime } from '#kernel/brand.ts';
-import { utf8 } from '#kernel/bytes.ts';
+import { simTime } from '#base/brand.ts';
+import { utf8 } from '#base/bytes.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playInstant, playUntil } from '#sim/hosts/player.ts';
 import { OutsideClients } from '#sim/outside/clients.ts';

@@ -1,7 +1,7 @@
 /** Where the members of a world listen for clients of this machine. */
 
-import { hostPortOf } from '#kernel/text/host-ports.ts';
-import { endpointOf } from '#kernel/text/member-urls.ts';
+import { hostPortOf } from '#base/text/host-ports.ts';
+import { endpointOf } from '#base/text/member-urls.ts';
 import { routeTo } from '#sim/state/world-core.ts';
 import type { World } from '#sim/world/world.ts';
 

@@ -4,8 +4,8 @@
  * itself (`clients.ts`).
  */
 
-import type { Program, ProgramEffect, ProgramStep } from '#ctl/program.ts';
-import { fromUtf8, utf8 } from '#kernel/bytes.ts';
+import type { Program, ProgramEffect, ProgramStep } from '#terminal/program.ts';
+import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { readOutsideInput, type OutsideInput } from '#sim/outside/input.ts';
 
 export const OUTSIDE_PROGRAM = 'outside-client';

@@ -5,9 +5,9 @@
 
 import * as v from 'valibot';
 
-import type { CallEvent } from '#ctl/program.ts';
-import { base64, fromBase64 } from '#kernel/text/base64.ts';
-import type { Bytes } from '#kernel/bytes.ts';
+import type { CallEvent } from '#terminal/program.ts';
+import { base64, fromBase64 } from '#base/text/base64.ts';
+import type { Bytes } from '#base/bytes.ts';
 import type { OutsideConnection } from '#sim/outside/clients.ts';
 import type { MemberAddress, MemberPlace } from '#sim/outside/places.ts';
 

@@ -6,10 +6,10 @@
 
 import * as v from 'valibot';
 
-import { DECISIONS, takesIndex } from '#kernel/decision.ts';
-import { PROFILES } from '#kernel/profile.ts';
-import { DATA_FILE } from '#ctl/play/play-faults.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
+import { DECISIONS, takesIndex } from '#base/decision.ts';
+import { PROFILES } from '#base/profile.ts';
+import { DATA_FILE } from '#terminal/play/play-faults.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
 import { launchChangesSchema, launchFlagsSchema } from '#sim/run/launch-schema.ts';
 import { latencySchema } from '#sim/run/options.ts';
 

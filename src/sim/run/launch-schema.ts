@@ -2,8 +2,8 @@
 
 import * as v from 'valibot';
 
-import type { LaunchFlags, LaunchSettings } from '#ctl/launch.ts';
-import { MICROS_PER_SECOND } from '#kernel/brand.ts';
+import type { LaunchFlags, LaunchSettings } from '#terminal/launch.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
 
 const HOUR_MICROS = 3600 * MICROS_PER_SECOND;
 /** Longest history that a compaction keeps, and longest pause between two looks: a hundred years. */

@@ -1,5 +1,5 @@
-import { timeText } from '#ctl/text/time-text.ts';
-import type { LatencyRange } from '#ctl/world-command.ts';
+import { timeText } from '#terminal/text/time-text.ts';
+import type { LatencyRange } from '#terminal/world-command.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 
 /** The `play new` that begins a run: what differs from the profile's defaults is said. */

@@ -5,11 +5,11 @@
 
 import * as v from 'valibot';
 
-import type { MemberConfig } from '#etcd/contract/step.ts';
-import { BROKEN_RULES, type BrokenRule } from '#kernel/broken-rule.ts';
-import type { LatencyRange, RunOptionsInput } from '#ctl/world-command.ts';
-import { MICROS_PER_SECOND, millis } from '#kernel/brand.ts';
-import { DEFAULT_PROFILE, isFrom, profileOf, PROFILES, type Profile } from '#kernel/profile.ts';
+import type { MemberConfig } from '#etcd/server/contract/step.ts';
+import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
+import type { LatencyRange, RunOptionsInput } from '#terminal/world-command.ts';
+import { MICROS_PER_SECOND, millis } from '#base/brand.ts';
+import { DEFAULT_PROFILE, isFrom, profileOf, PROFILES, type Profile } from '#base/profile.ts';
 
 export interface RunOptions {
   readonly profile: Profile;

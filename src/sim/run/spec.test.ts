@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { parsePlay } from '#ctl/play/play-command.ts';
-import { playWords } from '#ctl/shell/play-words.ts';
-import { encodePlain, type Plain } from '#kernel/plain.ts';
+import { parsePlay } from '#terminal/play/play-command.ts';
+import { playWords } from '#terminal/shell/play-words.ts';
+import { encodePlain, type Plain } from '#base/plain.ts';
 import { defaultRunOptions, memberConfigs, optionsFromInput } from '#sim/run/options.ts';
 import { decodeRunSpec, encodeRunSpec, newRunSpec, validateRunSpec, type RunSpec } from '#sim/run/spec.ts';
 

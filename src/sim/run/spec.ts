@@ -6,11 +6,11 @@
 
 import * as v from 'valibot';
 
-import type { WorldCommand } from '#ctl/world-command.ts';
-import { equalBytes, type Bytes } from '#kernel/bytes.ts';
-import { DecodeError } from '#kernel/codec.ts';
-import { asPlain, decodePlain, encodePlain, isPlainRecord, type Plain } from '#kernel/plain.ts';
-import { profileOf } from '#kernel/profile.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
+import { equalBytes, type Bytes } from '#base/bytes.ts';
+import { DecodeError } from '#base/codec.ts';
+import { asPlain, decodePlain, encodePlain, isPlainRecord, type Plain } from '#base/plain.ts';
+import { profileOf } from '#base/profile.ts';
 import { worldCommandSchema } from '#sim/run/command-schema.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import { defaultRunOptions, runOptionsSchema, type RunOptions } from '#sim/run/options.ts';

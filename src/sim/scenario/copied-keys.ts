@@ -3,9 +3,9 @@
  * leases.
  */
 
-import { base64 } from '#kernel/text/base64.ts';
-import type { Bytes } from '#kernel/bytes.ts';
-import { PROFILES } from '#kernel/profile.ts';
+import { base64 } from '#base/text/base64.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { PROFILES } from '#base/profile.ts';
 
 /** Of one transaction: fewer than etcd allows (128), and far below what a request may have. */
 const PUTS_MAX = 100;

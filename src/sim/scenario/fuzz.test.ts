@@ -4,7 +4,7 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parsePredicate } from '#ctl/predicate/predicate-parser.ts';
+import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { TOY_KIND } from '#sim/testing/toy-member.ts';

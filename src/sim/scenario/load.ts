@@ -3,11 +3,11 @@
  * nothing.
  */
 
-import { AssertionError } from '#kernel/assert.ts';
-import type { SimTime } from '#kernel/brand.ts';
-import type { BrokenRule } from '#kernel/broken-rule.ts';
-import { concatBytes, fromUtf8, utf8, type Bytes } from '#kernel/bytes.ts';
-import type { ProgramRegistry } from '#ctl/program.ts';
+import { AssertionError } from '#base/assert.ts';
+import type { SimTime } from '#base/brand.ts';
+import type { BrokenRule } from '#base/broken-rule.ts';
+import { concatBytes, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
+import type { ProgramRegistry } from '#terminal/program.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { fromUtf8 } from '#kernel/bytes.ts';
+import { fromUtf8 } from '#base/bytes.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { TOY_KIND } from '#sim/testing/toy-member.ts';

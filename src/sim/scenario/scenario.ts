@@ -3,13 +3,13 @@
  * the run unless an expectation follows it; programs may fail as they like.
  */
 
-import { parseScenarioLine, type ScenarioBody } from '#ctl/scenario-line.ts';
-import type { ProgramRegistry } from '#ctl/program.ts';
-import type { BrokenRule } from '#kernel/broken-rule.ts';
-import type { RunOptionsInput } from '#ctl/world-command.ts';
-import { simTime } from '#kernel/brand.ts';
-import { concatBytes, fromUtf8, type Bytes } from '#kernel/bytes.ts';
-import type { PossibleState } from '#possible/answer-text.ts';
+import { parseScenarioLine, type ScenarioBody } from '#terminal/scenario-line.ts';
+import type { ProgramRegistry } from '#terminal/program.ts';
+import type { BrokenRule } from '#base/broken-rule.ts';
+import type { RunOptionsInput } from '#terminal/world-command.ts';
+import { simTime } from '#base/brand.ts';
+import { concatBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
+import type { PossibleState } from '#analysis/reachability/answer-text.ts';
 import { driveSession, type NewRun } from '#sim/shell/drive.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
@@ -17,9 +17,9 @@ import { LINES_MAX } from '#sim/run/scenario-limits.ts';
 import { isWaitingForCondition, type ScenarioProgress } from '#sim/scenario/progress.ts';
 import { ShellSession, type Run } from '#sim/shell/session.ts';
 import { playBefore, playNext, type Steps, type Supply } from '#sim/hosts/demands.ts';
-import { parsePlay } from '#ctl/play/play-command.ts';
-import { lastLineOfCommand, parseShell } from '#ctl/shell/parse.ts';
-import { playWords } from '#ctl/shell/play-words.ts';
+import { parsePlay } from '#terminal/play/play-command.ts';
+import { lastLineOfCommand, parseShell } from '#terminal/shell/parse.ts';
+import { playWords } from '#terminal/shell/play-words.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import type { WorldListener } from '#sim/state/world-core.ts';
 import { World, type Endless } from '#sim/world/world.ts';

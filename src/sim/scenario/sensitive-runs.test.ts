@@ -1,7 +1,7 @@
 /** The detection of sensitive content, against the commands that real lines record. */
 import { describe, expect, it } from 'vitest';
-import { sensitiveContent, SensitiveContent } from '#files/sensitive-content.ts';
-import { utf8 } from '#kernel/bytes.ts';
+import { sensitiveContent, SensitiveContent } from '#base/files/sensitive-content.ts';
+import { utf8 } from '#base/bytes.ts';
 import { outsideLine, type OutsideInput } from '#sim/outside/input.ts';
 import { OUTSIDE_PROGRAM } from '#sim/outside/program.ts';
 import { copiedKeys } from '#sim/scenario/copied-keys.ts';

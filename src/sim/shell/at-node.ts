@@ -1,6 +1,6 @@
 /** The prefix `at NODE:` of an etcdctl command. */
 
-import { endpointOf } from '#kernel/text/member-urls.ts';
+import { endpointOf } from '#base/text/member-urls.ts';
 import { resolveTargets } from '#sim/state/names.ts';
 import type { World } from '#sim/world/world.ts';
 

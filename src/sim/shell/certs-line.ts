@@ -3,15 +3,15 @@
  * files are.
  */
 
-import type { FileAnswer, PlainFileRequest } from '#ctl/file-request.ts';
-import type { CertsSettings } from '#ctl/world-command.ts';
-import type { Task } from '#ctl/shell/task.ts';
-import { fromUtf8, utf8 } from '#kernel/bytes.ts';
+import type { FileAnswer, PlainFileRequest } from '#terminal/file-request.ts';
+import type { CertsSettings } from '#terminal/world-command.ts';
+import type { Task } from '#terminal/shell/task.ts';
+import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
-import { certificateText, isKeyBlock, keyIn, keyText, pemBlocks } from '#tls/certificate.ts';
-import { readPair } from '#tls/files.ts';
-import { issueBy, makeAuthority, type Identity } from '#tls/issue.ts';
-import { rfc3339 } from '#tls/verify.ts';
+import { certificateText, isKeyBlock, keyIn, keyText, pemBlocks } from '#base/tls/certificate.ts';
+import { readPair } from '#base/tls/files.ts';
+import { issueBy, makeAuthority, type Identity } from '#base/tls/issue.ts';
+import { rfc3339 } from '#base/tls/verify.ts';
 
 /** Where it is typed. */
 export interface CertsPlace {

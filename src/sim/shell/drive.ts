@@ -1,7 +1,7 @@
 /** Plays a world for a shell: looks what it waits for, plays instants until something of it has come, and answers. */
 
-import { simTime } from '#kernel/brand.ts';
-import type { Plain } from '#kernel/plain.ts';
+import { simTime } from '#base/brand.ts';
+import type { Plain } from '#base/plain.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { COMMAND_MICROS_MAX, holds, passTo, playNext, type Steps } from '#sim/hosts/demands.ts';
 import type { ShellSession } from '#sim/shell/session.ts';

@@ -1,20 +1,20 @@
 /** A `play` command of a line: something done to the world, or waited for. */
 
-import { parsePlay, PLAY_HELP } from '#ctl/play/play-command.ts';
-import type { PlayContext } from '#ctl/play/play-nodes.ts';
-import { parsePredicate } from '#ctl/predicate/predicate-parser.ts';
-import type { LoadSettings } from '#ctl/load-settings.ts';
-import type { Word } from '#ctl/text/lexer.ts';
-import type { BreakAction, CertsSettings, WorldCommand } from '#ctl/world-command.ts';
-import type { Task } from '#ctl/shell/task.ts';
-import { simTime } from '#kernel/brand.ts';
-import type { Bytes } from '#kernel/bytes.ts';
-import type { PossibleState } from '#possible/answer-text.ts';
-import { readScript } from '#files/script.ts';
-import type { FileAnswer, PlainFileRequest } from '#ctl/file-request.ts';
+import { parsePlay, PLAY_HELP } from '#terminal/play/play-command.ts';
+import type { PlayContext } from '#terminal/play/play-nodes.ts';
+import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
+import type { LoadSettings } from '#terminal/load-settings.ts';
+import type { Word } from '#terminal/text/lexer.ts';
+import type { BreakAction, CertsSettings, WorldCommand } from '#terminal/world-command.ts';
+import type { Task } from '#terminal/shell/task.ts';
+import { simTime } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import type { PossibleState } from '#analysis/reachability/answer-text.ts';
+import { readScript } from '#base/files/script.ts';
+import type { FileAnswer, PlainFileRequest } from '#terminal/file-request.ts';
 import { makeCerts } from '#sim/shell/certs-line.ts';
 import { whyUnreadable } from '#sim/run/scenario-limits.ts';
-import { sensitiveContent, sensitiveWarning } from '#files/sensitive-content.ts';
+import { sensitiveContent, sensitiveWarning } from '#base/files/sensitive-content.ts';
 import { runScript } from '#sim/world/script.ts';
 import { Condition } from '#sim/conditions/condition.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';

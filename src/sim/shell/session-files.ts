@@ -3,11 +3,11 @@
  * directories.
  */
 
-import { base64 } from '#kernel/text/base64.ts';
-import { HOME, resolvePath, type FileAnswer, type FolderEntry, type PlainFileRequest } from '#ctl/file-request.ts';
-import type { Task } from '#ctl/shell/task.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
-import { concatBytes, equalBytes, fromUtf8, utf8 } from '#kernel/bytes.ts';
+import { base64 } from '#base/text/base64.ts';
+import { HOME, resolvePath, type FileAnswer, type FolderEntry, type PlainFileRequest } from '#terminal/file-request.ts';
+import type { Task } from '#terminal/shell/task.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
+import { concatBytes, equalBytes, fromUtf8, utf8 } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { directoriesUnder, MEMBER_FOLDER, memberPath, missingFolder } from '#sim/files/member-files.ts';
 import { memberFoldersIn } from '#sim/files/member-listing.ts';

@@ -4,19 +4,19 @@
  * its lines are not.
  */
 
-import type { FileAnswer, PlainFileRequest } from '#ctl/file-request.ts';
-import type { ExternalCommand } from '#ctl/shell/host.ts';
-import { announceJobs, runText } from '#ctl/shell/interpret.ts';
-import { Jobs } from '#ctl/shell/jobs.ts';
-import { Pipe } from '#ctl/shell/pipe.ts';
-import { pipeStage } from '#ctl/shell/pipeline.ts';
-import { createState, fork, type Shared, type ShellState } from '#ctl/shell/state.ts';
-import { BROKEN_PIPE, writeTo, type Sink, type Streams } from '#ctl/shell/streams.ts';
-import { Interrupted, Scheduler, type HostWait, type Task, type TaskGroup, type TaskHandle } from '#ctl/shell/task.ts';
-import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#kernel/bytes.ts';
-import { simTime } from '#kernel/brand.ts';
-import type { Plain } from '#kernel/plain.ts';
-import type { PossibleState } from '#possible/answer-text.ts';
+import type { FileAnswer, PlainFileRequest } from '#terminal/file-request.ts';
+import type { ExternalCommand } from '#terminal/shell/host.ts';
+import { announceJobs, runText } from '#terminal/shell/interpret.ts';
+import { Jobs } from '#terminal/shell/jobs.ts';
+import { Pipe } from '#terminal/shell/pipe.ts';
+import { pipeStage } from '#terminal/shell/pipeline.ts';
+import { createState, fork, type Shared, type ShellState } from '#terminal/shell/state.ts';
+import { BROKEN_PIPE, writeTo, type Sink, type Streams } from '#terminal/shell/streams.ts';
+import { Interrupted, Scheduler, type HostWait, type Task, type TaskGroup, type TaskHandle } from '#terminal/shell/task.ts';
+import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { simTime } from '#base/brand.ts';
+import type { Plain } from '#base/plain.ts';
+import type { PossibleState } from '#analysis/reachability/answer-text.ts';
 import { endpointFirst } from '#sim/shell/at-node.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { absolute } from '#sim/files/process-files.ts';
@@ -27,7 +27,7 @@ import { sessionFile } from '#sim/shell/session-files.ts';
 import { readsAtOnce, readsInput } from '#sim/shell/standard-input.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import type { World } from '#sim/world/world.ts';
-import { FileDates } from '#ctl/shell/file-dates.ts';
+import { FileDates } from '#terminal/shell/file-dates.ts';
 
 const NOT_STARTED = 126;
 /** Lines that `history` remembers. */

@@ -1,7 +1,7 @@
 /** Who reads what is typed: a program that waits for its standard input, or the shell that waits for the program. */
 
-import { simTime } from '#kernel/brand.ts';
-import type { ProgramStart } from '#ctl/program.ts';
+import { simTime } from '#base/brand.ts';
+import type { ProgramStart } from '#terminal/program.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import type { WorldCore } from '#sim/state/world-core.ts';
 

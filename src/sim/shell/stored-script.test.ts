@@ -1,10 +1,10 @@
 /** A shell within the world is stored as the events that it got. */
 
 import { expect, it } from 'vitest';
-import type { ProgramEvent } from '#ctl/program.ts';
-import { simTime } from '#kernel/brand.ts';
-import { utf8 } from '#kernel/bytes.ts';
-import { asPlain } from '#kernel/plain.ts';
+import type { ProgramEvent } from '#terminal/program.ts';
+import { simTime } from '#base/brand.ts';
+import { utf8 } from '#base/bytes.ts';
+import { asPlain } from '#base/plain.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 /** What a script does after its sleep, if the first release stored it with one file written. */

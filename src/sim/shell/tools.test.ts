@@ -1,9 +1,9 @@
 /** The shell's own tools and what scripts are made of, held against what bash, GNU's tools and jq print. */
 
 import { describe, expect, it } from 'vitest';
-import { SHELL_COMMANDS, TOOLS } from '#ctl/shell/commands/command-table.ts';
-import { CONTAINER_COMMANDS } from '#ctl/shell/commands/containers.ts';
-import { EXPLAINED } from '#ctl/shell/commands/explained.ts';
+import { SHELL_COMMANDS, TOOLS } from '#terminal/shell/commands/command-table.ts';
+import { CONTAINER_COMMANDS } from '#terminal/shell/commands/containers.ts';
+import { EXPLAINED } from '#terminal/shell/commands/explained.ts';
 import { ShellLab } from '#sim/testing/shell-lab.ts';
 
 const lab = new ShellLab();

@@ -4,12 +4,12 @@
  * is sent or when the link is cut, so a drawing can show where it goes down.
  */
 
-import { assert } from '#kernel/assert.ts';
-import type { Decision } from '#kernel/decision.ts';
-import type { EventId, NodeId } from '#kernel/brand.ts';
-import { Heap } from '#kernel/heap.ts';
-import type { InboxItem, Reply } from '#etcd/contract/step.ts';
-import type { ConnectionFailure } from '#tls/handshake.ts';
+import { assert } from '#base/assert.ts';
+import type { Decision } from '#base/decision.ts';
+import type { EventId, NodeId } from '#base/brand.ts';
+import { Heap } from '#base/heap.ts';
+import type { InboxItem, Reply } from '#etcd/server/contract/step.ts';
+import type { ConnectionFailure } from '#base/tls/handshake.ts';
 
 /**
  * `cut`: the link was cut. `loss`: lost at random, as the link is set. `dead`: nobody listens there. `dropped`: a limit

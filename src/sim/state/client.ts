@@ -3,12 +3,12 @@
  * calls.
  */
 
-import type { RetryPolicy } from '#ctl/world-command.ts';
+import type { RetryPolicy } from '#terminal/world-command.ts';
 import type { MemberClock } from '#sim/state/slot.ts';
-import type { Connection, ProgramEffect, ProgramEvent } from '#ctl/program.ts';
-import type { EventId } from '#kernel/brand.ts';
-import type { Plain } from '#kernel/plain.ts';
-import { TraceWriter } from '#trace/event.ts';
+import type { Connection, ProgramEffect, ProgramEvent } from '#terminal/program.ts';
+import type { EventId } from '#base/brand.ts';
+import type { Plain } from '#base/plain.ts';
+import { TraceWriter } from '#etcd/trace/event.ts';
 import type { AgendaItem, CallItem } from '#sim/state/agenda.ts';
 
 /** A call that is not over. `opening` until it reached the member. */

@@ -3,8 +3,8 @@
  * localhost and 127.0.0.1 as one host.
  */
 
-import type { MemberConfig } from '#etcd/contract/step.ts';
-import { metricsUrlsOf } from '#etcd/contract/settings.ts';
+import type { MemberConfig } from '#etcd/server/contract/step.ts';
+import { metricsUrlsOf } from '#etcd/server/contract/settings.ts';
 
 const LOCAL = new Set(['', 'localhost', '127.0.0.1', '[::1]', '0.0.0.0']);
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fromUtf8, utf8 } from '#kernel/bytes.ts';
-import { resolvePath } from '#ctl/file-request.ts';
+import { fromUtf8, utf8 } from '#base/bytes.ts';
+import { resolvePath } from '#terminal/file-request.ts';
 import { DISK_BYTES_MAX, Files, FILES_MAX } from '#sim/state/files.ts';
 
 const write = (files: Files, path: string, text: string, append = false) => files.do({ type: 'write', path, data: utf8(text), append });

@@ -4,8 +4,8 @@
  * run gives the same files again.
  */
 
-import { fileFailure, HOME, type FileAnswer, type FileFailure, type FolderEntry, type PlainFileRequest } from '#ctl/file-request.ts';
-import { EMPTY_BYTES, type Bytes } from '#kernel/bytes.ts';
+import { fileFailure, HOME, type FileAnswer, type FileFailure, type FolderEntry, type PlainFileRequest } from '#terminal/file-request.ts';
+import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 
 /** All files together. */
 export const DISK_BYTES_MAX = 16 * 1024 * 1024;

@@ -5,9 +5,9 @@
  * another.
  */
 
-import type { LatencyRange, LinkSettings } from '#ctl/world-command.ts';
-import { MICROS_PER_SECOND } from '#kernel/brand.ts';
-import { createPrng, restorePrng, type Prng } from '#kernel/prng.ts';
+import type { LatencyRange, LinkSettings } from '#terminal/world-command.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
+import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import type { AgendaItem } from '#sim/state/agenda.ts';
 
 /** Actors from here on are clients; members are numbered from 1. */

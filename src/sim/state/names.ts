@@ -3,7 +3,7 @@
  * those that exist.
  */
 
-import type { NodeRef } from '#ctl/world-command.ts';
+import type { NodeRef } from '#terminal/world-command.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import type { Slot } from '#sim/state/slot.ts';
 import { findClient, type WorldCore } from '#sim/state/world-core.ts';

@@ -4,10 +4,10 @@
  * know whether they came at once or later. One contract suite (hosts/contract.ts) holds for both.
  */
 
-import type { Inspection, MemberConfig, StartInfo, StepInput, StepOutput } from '#etcd/contract/step.ts';
-import type { Bytes } from '#kernel/bytes.ts';
-import type { Plain } from '#kernel/plain.ts';
-import type { DiskDamage } from '#wal/disk-faults.ts';
+import type { Inspection, MemberConfig, StartInfo, StepInput, StepOutput } from '#etcd/server/contract/step.ts';
+import type { Bytes } from '#base/bytes.ts';
+import type { Plain } from '#base/plain.ts';
+import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
 
 /**
  * What becomes of a member's disk when its process ends. `keep`: the operating system goes on, every written byte

@@ -1,6 +1,6 @@
 /** What a world command will do when it is applied, or why it cannot be done: finding that out changes nothing. */
 
-import type { EventId } from '#kernel/brand.ts';
+import type { EventId } from '#base/brand.ts';
 
 export type Plan = { readonly type: 'ok'; readonly value: (cause: EventId) => void } | Refused;
 export interface Refused {

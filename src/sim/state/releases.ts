@@ -1,6 +1,6 @@
 /** Which releases of etcd a cluster's members run: all one, but while it is upgraded or taken back. */
 
-import { PROFILES, type Profile } from '#kernel/profile.ts';
+import { PROFILES, type Profile } from '#base/profile.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { Slot } from '#sim/state/slot.ts';
 

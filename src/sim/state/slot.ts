@@ -3,14 +3,14 @@
  * lives in a host.
  */
 
-import type { CrashPoint } from '#etcd/contract/crash-points.ts';
-import type { DatabaseFacts, Halt, InboxItem, MemberConfig, MemberStatus, RemoteCluster, StartInfo } from '#etcd/contract/step.ts';
-import { HOME, resolvePath } from '#ctl/file-request.ts';
-import type { LatencyRange } from '#ctl/world-command.ts';
-import { simTime, type SimTime } from '#kernel/brand.ts';
-import { equalBytes, type Bytes } from '#kernel/bytes.ts';
-import { encodePlain, type Plain } from '#kernel/plain.ts';
-import { createPrng, restorePrng, type Prng } from '#kernel/prng.ts';
+import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
+import type { DatabaseFacts, Halt, InboxItem, MemberConfig, MemberStatus, RemoteCluster, StartInfo } from '#etcd/server/contract/step.ts';
+import { HOME, resolvePath } from '#terminal/file-request.ts';
+import type { LatencyRange } from '#terminal/world-command.ts';
+import { simTime, type SimTime } from '#base/brand.ts';
+import { equalBytes, type Bytes } from '#base/bytes.ts';
+import { encodePlain, type Plain } from '#base/plain.ts';
+import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import type { AgendaItem } from '#sim/state/agenda.ts';
 import type { DiskFate, MemberOp } from '#sim/state/node-host.ts';
 import type { RunOptions } from '#sim/run/options.ts';
@@ -30,7 +30,7 @@ export interface MemberClock {
   readonly rate: number;
   /**
    * By how much the time of day that it tells is off, µs. Ticks, leases and timeouts are of a monotonic clock and do
-   * not feel it (`#etcd/contract/time-of-day.ts`).
+   * not feel it (`#etcd/server/contract/time-of-day.ts`).
    */
   readonly offset: number;
 }

@@ -5,9 +5,9 @@
 
 import { _SHA256 as NobleSha256 } from '@noble/hashes/sha2.js';
 
-import type { SimTime } from '#kernel/brand.ts';
-import { toHex, type Bytes } from '#kernel/bytes.ts';
-import { DecodeError, Reader, Writer } from '#kernel/codec.ts';
+import type { SimTime } from '#base/brand.ts';
+import { toHex, type Bytes } from '#base/bytes.ts';
+import { DecodeError, Reader, Writer } from '#base/codec.ts';
 
 const WORDS = 8;
 /** Blocks are hashed when so many bytes have come together: a call of the hash costs more than a short block. */

@@ -3,12 +3,12 @@
  * `World` makes one.
  */
 
-import type { CallEvent, ProgramRegistry } from '#ctl/program.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
-import { present } from '#kernel/assert.ts';
-import { simTime, type NodeId, type SimTime } from '#kernel/brand.ts';
-import type { Bytes } from '#kernel/bytes.ts';
-import { TraceWriter } from '#trace/event.ts';
+import type { CallEvent, ProgramRegistry } from '#terminal/program.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
+import { present } from '#base/assert.ts';
+import { simTime, type NodeId, type SimTime } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { TraceWriter } from '#etcd/trace/event.ts';
 import { Agenda } from '#sim/state/agenda.ts';
 import { createClient, type ClientActor } from '#sim/state/client.ts';
 import { memberAt } from '#sim/state/endpoint.ts';

@@ -1,11 +1,11 @@
 /** Plays lines of a scenario with etcd members in this thread, and gives what came of them. */
 
-import { fromUtf8, type Bytes } from '#kernel/bytes.ts';
+import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import type { World } from '#sim/world/world.ts';
-import { decodeTrace, type TraceEvent } from '#trace/event.ts';
+import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 
 export interface PlayedLines {
   readonly world: World;

@@ -1,7 +1,7 @@
 /** A shell over a cluster that plays as fast as it can: for tests of what lines print. */
 
-import type { Program } from '#ctl/program.ts';
-import { concatBytes, fromUtf8, type Bytes } from '#kernel/bytes.ts';
+import type { Program } from '#terminal/program.ts';
+import { concatBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
 import { driveSession } from '#sim/shell/drive.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playInstant } from '#sim/hosts/player.ts';

@@ -13,11 +13,11 @@ import type {
   StartInfo,
   StepInput,
   StepOutput,
-} from '#etcd/contract/step.ts';
-import { NO_NODE, nodeId, simTime, type SimTime } from '#kernel/brand.ts';
-import { fromUtf8, utf8, type Bytes } from '#kernel/bytes.ts';
-import { decodePlain, encodePlain, type Plain } from '#kernel/plain.ts';
-import { TraceWriter } from '#trace/event.ts';
+} from '#etcd/server/contract/step.ts';
+import { NO_NODE, nodeId, simTime, type SimTime } from '#base/brand.ts';
+import { fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
+import { decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import { TraceWriter } from '#etcd/trace/event.ts';
 import type { MemberKind, MemberMachine } from '#sim/hosts/in-process-host.ts';
 
 /** What was written, and how much of it a power loss leaves. */

@@ -3,9 +3,9 @@
  * arguments say with files.
  */
 
-import type { FileRequest } from '#ctl/file-request.ts';
-import type { Program, ProgramEffect, ProgramEvent } from '#ctl/program.ts';
-import { fromUtf8, utf8 } from '#kernel/bytes.ts';
+import type { FileRequest } from '#terminal/file-request.ts';
+import type { Program, ProgramEffect, ProgramEvent } from '#terminal/program.ts';
+import { fromUtf8, utf8 } from '#base/bytes.ts';
 
 const line = (text: string): ProgramEffect => ({ type: 'stdout', data: utf8(`${text}\n`) });
 

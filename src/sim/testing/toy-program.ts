@@ -3,8 +3,8 @@
  * ends; `listen ENDPOINT` waits for a signal.
  */
 
-import type { Program, ProgramEffect, ProgramRegistry, ProgramStep } from '#ctl/program.ts';
-import { EMPTY_BYTES, fromUtf8, utf8 } from '#kernel/bytes.ts';
+import type { Program, ProgramEffect, ProgramRegistry, ProgramStep } from '#terminal/program.ts';
+import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
 
 const say = (text: string): ProgramEffect => ({ type: 'stdout', data: utf8(`${text}\n`) });
 const end = (text: string, code: number): ProgramStep => ({ state: null, effects: [say(text), { type: 'exit', code }] });

@@ -1,8 +1,8 @@
 /** What `play traffic` does to the world, as the commands that a run records: programs that start, and signals. */
 
-import { endpointOf } from '#kernel/text/member-urls.ts';
-import { LOAD_CLIENT, LOAD_PROGRAM, loadArgv, type LoadSettings } from '#ctl/load-settings.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
+import { endpointOf } from '#base/text/member-urls.ts';
+import { LOAD_CLIENT, LOAD_PROGRAM, loadArgv, type LoadSettings } from '#terminal/load-settings.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
 import type { Process } from '#sim/state/client.ts';
 import type { LoadState } from '#sim/traffic/load-program.ts';
 import { findClient, type WorldCore } from '#sim/state/world-core.ts';

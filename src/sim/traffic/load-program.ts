@@ -15,13 +15,13 @@ import {
   TxnRequest,
   WatchCreateRequest,
   WatchRequest,
-} from '#api/gen/rpc.ts';
-import { KVService, LeaseService, WatchService } from '#api/rpc.ts';
-import { argvFlag, LOAD_DEFAULTS, parseMix, type LoadKind, type LoadMix } from '#ctl/load-settings.ts';
-import type { CallEvent, Program, ProgramEffect, ProgramStart, ProgramStep } from '#ctl/program.ts';
-import { EMPTY_BYTES, utf8, type Bytes } from '#kernel/bytes.ts';
-import { asPlain } from '#kernel/plain.ts';
-import { createPrng, restorePrng, type Prng } from '#kernel/prng.ts';
+} from '#etcd/api/gen/rpc.ts';
+import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
+import { argvFlag, LOAD_DEFAULTS, parseMix, type LoadKind, type LoadMix } from '#terminal/load-settings.ts';
+import type { CallEvent, Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
+import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
+import { asPlain } from '#base/plain.ts';
+import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import { ended, freshStats, rolled, underWay, type LoadStats, type Outcome } from '#sim/traffic/load-stats.ts';
 
 interface Settings {

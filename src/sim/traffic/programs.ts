@@ -1,8 +1,8 @@
 /** The programs that clients of a run can start. */
 
-import type { ProgramRegistry } from '#ctl/program.ts';
-import { PROGRAMS as CONTROL_PROGRAMS } from '#ctl/programs.ts';
-import { LOAD_PROGRAM } from '#ctl/load-settings.ts';
+import type { ProgramRegistry } from '#terminal/program.ts';
+import { PROGRAMS as CONTROL_PROGRAMS } from '#terminal/programs.ts';
+import { LOAD_PROGRAM } from '#terminal/load-settings.ts';
 import { OUTSIDE_PROGRAM, outsideProgram } from '#sim/outside/program.ts';
 import { loadProgram } from '#sim/traffic/load-program.ts';
 import { trafficProgram } from '#sim/traffic/traffic-program.ts';

@@ -16,10 +16,10 @@ import {
   RangeRequest,
   TxnRequest,
   type RequestOp,
-} from '#api/gen/rpc.ts';
-import { KVService, LeaseService } from '#api/rpc.ts';
-import { EMPTY_BYTES, utf8, type Bytes } from '#kernel/bytes.ts';
-import type { Prng } from '#kernel/prng.ts';
+} from '#etcd/api/gen/rpc.ts';
+import { KVService, LeaseService } from '#etcd/api/rpc.ts';
+import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
+import type { Prng } from '#base/prng.ts';
 
 /** What can be asked for. */
 export type TrafficKind =

@@ -5,14 +5,14 @@
  * signal.
  */
 
-import { LeaseGrantResponse, LeaseKeepAliveResponse, PutResponse, RangeResponse, TxnResponse } from '#api/gen/rpc.ts';
-import type { KeyValue } from '#api/gen/kv.ts';
-import { KVService, LeaseService } from '#api/rpc.ts';
-import type { CallEvent, Program, ProgramEffect, ProgramStart, ProgramStep } from '#ctl/program.ts';
-import { millis } from '#kernel/brand.ts';
-import { fromUtf8, type Bytes } from '#kernel/bytes.ts';
-import { asPlain } from '#kernel/plain.ts';
-import { createPrng, restorePrng } from '#kernel/prng.ts';
+import { LeaseGrantResponse, LeaseKeepAliveResponse, PutResponse, RangeResponse, TxnResponse } from '#etcd/api/gen/rpc.ts';
+import type { KeyValue } from '#etcd/api/gen/kv.ts';
+import { KVService, LeaseService } from '#etcd/api/rpc.ts';
+import type { CallEvent, Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
+import { millis } from '#base/brand.ts';
+import { fromUtf8, type Bytes } from '#base/bytes.ts';
+import { asPlain } from '#base/plain.ts';
+import { createPrng, restorePrng } from '#base/prng.ts';
 import { drawCall, type TrafficMemory } from '#sim/traffic/traffic-mix.ts';
 
 interface Settings {

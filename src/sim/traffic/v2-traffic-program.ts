@@ -4,11 +4,11 @@
  * failed one is not repeated, the next goes to the next endpoint.
  */
 
-import type { CallEvent, Program, ProgramStart, ProgramStep } from '#ctl/program.ts';
-import { millis } from '#kernel/brand.ts';
-import { EMPTY_BYTES, utf8 } from '#kernel/bytes.ts';
-import { asPlain } from '#kernel/plain.ts';
-import { createPrng, restorePrng, type Prng } from '#kernel/prng.ts';
+import type { CallEvent, Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
+import { millis } from '#base/brand.ts';
+import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
+import { asPlain } from '#base/plain.ts';
+import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import { programFlag } from '#sim/traffic/traffic-program.ts';
 
 /** Plain data. `call` is 0 while it pauses. */

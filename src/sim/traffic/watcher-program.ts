@@ -6,12 +6,12 @@
  * a signal.
  */
 
-import { WatchCreateRequest, WatchCreateRequest_FilterType, WatchProgressRequest, WatchRequest, WatchResponse } from '#api/gen/rpc.ts';
-import { WatchService } from '#api/rpc.ts';
-import type { CallEvent, Program, ProgramEffect, ProgramStep } from '#ctl/program.ts';
-import { millis } from '#kernel/brand.ts';
-import { EMPTY_BYTES, utf8, type Bytes } from '#kernel/bytes.ts';
-import { asPlain } from '#kernel/plain.ts';
+import { WatchCreateRequest, WatchCreateRequest_FilterType, WatchProgressRequest, WatchRequest, WatchResponse } from '#etcd/api/gen/rpc.ts';
+import { WatchService } from '#etcd/api/rpc.ts';
+import type { CallEvent, Program, ProgramEffect, ProgramStep } from '#terminal/program.ts';
+import { millis } from '#base/brand.ts';
+import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
+import { asPlain } from '#base/plain.ts';
 import { programFlag } from '#sim/traffic/traffic-program.ts';
 
 /** Plain data. */

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 
-import { PutRequest, PutResponse, ResponseHeader } from '#api/gen/rpc.ts';
-import type { ProgramEffect, ProgramEvent, ProgramStep } from '#ctl/program.ts';
-import { simTime } from '#kernel/brand.ts';
-import { fromUtf8 } from '#kernel/bytes.ts';
+import { PutRequest, PutResponse, ResponseHeader } from '#etcd/api/gen/rpc.ts';
+import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
+import { simTime } from '#base/brand.ts';
+import { fromUtf8 } from '#base/bytes.ts';
 import { writerProgram } from '#sim/traffic/writer-program.ts';
 
 function run(...argv: string[]) {

@@ -6,12 +6,12 @@
  * and benchmarks.
  */
 
-import { PutRequest, PutResponse, RangeRequest } from '#api/gen/rpc.ts';
-import { KVService } from '#api/rpc.ts';
-import type { CallEvent, Program, ProgramEffect, ProgramStart, ProgramStep } from '#ctl/program.ts';
-import { millis } from '#kernel/brand.ts';
-import { utf8, type Bytes } from '#kernel/bytes.ts';
-import { asPlain } from '#kernel/plain.ts';
+import { PutRequest, PutResponse, RangeRequest } from '#etcd/api/gen/rpc.ts';
+import { KVService } from '#etcd/api/rpc.ts';
+import type { CallEvent, Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
+import { millis } from '#base/brand.ts';
+import { utf8, type Bytes } from '#base/bytes.ts';
+import { asPlain } from '#base/plain.ts';
 
 interface Settings {
   readonly endpoints: readonly string[];

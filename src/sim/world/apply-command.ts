@@ -1,11 +1,11 @@
 /** World commands: whether one can be done to the world as it is, and doing it. */
 
 import { changeDisk } from '#sim/faults/disks.ts';
-import type { NodeRef, WorldCommand } from '#ctl/world-command.ts';
-import { CRASH_POINT_NAMES, isCrashPoint } from '#etcd/contract/crash-points.ts';
-import { assert, unreachable } from '#kernel/assert.ts';
-import type { EventId } from '#kernel/brand.ts';
-import { bytesOfText } from '#kernel/bytes.ts';
+import type { NodeRef, WorldCommand } from '#terminal/world-command.ts';
+import { CRASH_POINT_NAMES, isCrashPoint } from '#etcd/server/contract/crash-points.ts';
+import { assert, unreachable } from '#base/assert.ts';
+import type { EventId } from '#base/brand.ts';
+import { bytesOfText } from '#base/bytes.ts';
 import {
   armMember,
   forceTimeout,

@@ -3,8 +3,8 @@
  * stopped.
  */
 
-import type { Bytes } from '#kernel/bytes.ts';
-import { Reader, Writer } from '#kernel/codec.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { Reader, Writer } from '#base/codec.ts';
 import type { MemberCheckpoint, RestoreInfo, SyncNodeHost } from '#sim/state/node-host.ts';
 import { World, type WorldSetup } from '#sim/world/world.ts';
 

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 
-import type { LaunchFlags } from '#ctl/launch.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
+import type { LaunchFlags } from '#terminal/launch.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
 import { playUntil } from '#sim/hosts/player.ts';
-import { eventActor, simTime } from '#kernel/brand.ts';
+import { eventActor, simTime } from '#base/brand.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { decodeRunSpec, encodeRunSpec, newRunSpec } from '#sim/run/spec.ts';
 import { World } from '#sim/world/world.ts';
-import { decodeTrace } from '#trace/event.ts';
+import { decodeTrace } from '#etcd/trace/event.ts';
 
 /** A run that is played step by step. */
 class Run {

@@ -5,11 +5,11 @@
  */
 
 import { problem, type Plan } from '#sim/state/plan.ts';
-import type { LaunchFlags, LaunchSettings } from '#ctl/launch.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
-import type { MemberConfig, RemoteMember } from '#etcd/contract/step.ts';
-import type { EventId } from '#kernel/brand.ts';
-import { isFrom, releaseOf, type Profile } from '#kernel/profile.ts';
+import type { LaunchFlags, LaunchSettings } from '#terminal/launch.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
+import type { MemberConfig, RemoteMember } from '#etcd/server/contract/step.ts';
+import type { EventId } from '#base/brand.ts';
+import { isFrom, releaseOf, type Profile } from '#base/profile.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { refusePort, type PortKind } from '#sim/network/secure.ts';
 import { listensAt } from '#sim/state/endpoint.ts';
@@ -21,7 +21,7 @@ import { leaderSlot, resolveTargets } from '#sim/state/names.ts';
 import { memberConfig, otherPort, placeOf } from '#sim/run/options.ts';
 import { addSlot, findClient, isRunning, type WorldCore } from '#sim/state/world-core.ts';
 import { storageAnswer } from '#sim/files/storage-version.ts';
-import { resolvePath } from '#ctl/file-request.ts';
+import { resolvePath } from '#terminal/file-request.ts';
 
 /** Machines in a world. */
 export const SLOTS_MAX = 9;

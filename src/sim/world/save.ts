@@ -1,11 +1,11 @@
 /** The state of a world as bytes. The trace's hash state is in it, the trace itself is not. */
 
-import { assert } from '#kernel/assert.ts';
-import type { NodeId } from '#kernel/brand.ts';
-import type { Bytes } from '#kernel/bytes.ts';
-import { DecodeError } from '#kernel/codec.ts';
-import { decodePlain, encodePlain, type Plain } from '#kernel/plain.ts';
-import { TraceWriter } from '#trace/event.ts';
+import { assert } from '#base/assert.ts';
+import type { NodeId } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { DecodeError } from '#base/codec.ts';
+import { decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import { TraceWriter } from '#etcd/trace/event.ts';
 import type { Agenda } from '#sim/state/agenda.ts';
 import { restoreClient, saveClient, type ClientState } from '#sim/state/client.ts';
 import type { FilesState } from '#sim/state/files.ts';

@@ -3,8 +3,8 @@
  * where it stands. Played again, the file gives the same trace.
  */
 
-import { timeText } from '#ctl/text/time-text.ts';
-import { scriptLine } from '#ctl/world-command-line.ts';
+import { timeText } from '#terminal/text/time-text.ts';
+import { scriptLine } from '#terminal/world-command-line.ts';
 import { newLine } from '#sim/run/new-line.ts';
 import type { World } from '#sim/world/world.ts';
 

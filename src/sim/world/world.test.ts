@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { CRASH_POINT_NAMES } from '#etcd/contract/crash-points.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
-import { fromUtf8 } from '#kernel/bytes.ts';
-import { NO_EVENT, simTime } from '#kernel/brand.ts';
-import { decodeTrace, type TraceEvent } from '#trace/event.ts';
+import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
+import { fromUtf8 } from '#base/bytes.ts';
+import { NO_EVENT, simTime } from '#base/brand.ts';
+import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { performWork, type MemberResult } from '#sim/state/node-host.ts';

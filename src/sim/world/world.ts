@@ -11,13 +11,13 @@
  * about what they sent.
  */
 
-import type { ProgramRegistry } from '#ctl/program.ts';
-import type { WorldCommand } from '#ctl/world-command.ts';
-import type { StepOutput } from '#etcd/contract/step.ts';
-import { assert } from '#kernel/assert.ts';
-import { NO_EVENT, NO_NODE, simTime, type SimTime } from '#kernel/brand.ts';
-import type { Bytes } from '#kernel/bytes.ts';
-import { encodePlain, type Plain } from '#kernel/plain.ts';
+import type { ProgramRegistry } from '#terminal/program.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
+import type { StepOutput } from '#etcd/server/contract/step.ts';
+import { assert } from '#base/assert.ts';
+import { NO_EVENT, NO_NODE, simTime, type SimTime } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { encodePlain, type Plain } from '#base/plain.ts';
 import { applyCommand, checkCommand } from '#sim/world/apply-command.ts';
 import { deliver } from '#sim/clients/delivery.ts';
 import { haltMember, startMember } from '#sim/faults/processes.ts';

@@ -1,9 +1,9 @@
 /** A shell's look into a member's data directory, whether the member runs or not. */
 
-import { fileFailure, type FileAnswer } from '#ctl/file-request.ts';
-import type { Task } from '#ctl/shell/task.ts';
-import type { DiskAnswer } from '#etcd/contract/inspection.ts';
-import type { Inspection } from '#etcd/contract/step.ts';
+import { fileFailure, type FileAnswer } from '#terminal/file-request.ts';
+import type { Task } from '#terminal/shell/task.ts';
+import type { DiskAnswer } from '#etcd/server/contract/inspection.ts';
+import type { Inspection } from '#etcd/server/contract/step.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { DATABASE, folderOf, MEMBER_FOLDER, type DirectoryFile } from '#sim/files/member-files.ts';
 import { listWithin } from '#sim/files/member-listing.ts';

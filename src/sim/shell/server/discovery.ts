@@ -3,15 +3,15 @@
  * or by records of the name service.
  */
 
-import { HOME, resolvePath } from '#ctl/file-request.ts';
-import { lookUpService, ZONE_FILE, ZONE_HINT } from '#ctl/dns-zone.ts';
-import type { LaunchFlags, LaunchMember } from '#ctl/launch.ts';
-import { JOIN, type DiscoveryWord } from '#ctl/discovery-program.ts';
-import type { Discovery, Registry } from '#ctl/server/discovery-flags.ts';
-import type { ServerLine } from '#ctl/server/start.ts';
-import { formatId, memberIdOf } from '#etcd/contract/ids.ts';
-import { fromUtf8 } from '#kernel/bytes.ts';
-import type { Plain } from '#kernel/plain.ts';
+import { HOME, resolvePath } from '#terminal/file-request.ts';
+import { lookUpService, ZONE_FILE, ZONE_HINT } from '#terminal/dns-zone.ts';
+import type { LaunchFlags, LaunchMember } from '#terminal/launch.ts';
+import { JOIN, type DiscoveryWord } from '#terminal/discovery-program.ts';
+import type { Discovery, Registry } from '#terminal/etcd-flags/discovery-flags.ts';
+import type { ServerLine } from '#terminal/etcd-flags/start.ts';
+import { formatId, memberIdOf } from '#etcd/server/contract/ids.ts';
+import { fromUtf8 } from '#base/bytes.ts';
+import type { Plain } from '#base/plain.ts';
 import { urlAt } from '#sim/state/endpoint.ts';
 import type { Files } from '#sim/state/files.ts';
 

@@ -1,7 +1,7 @@
 /** The members as `ps` shows them. */
 
-import { launchWords } from '#ctl/launch-line.ts';
-import type { MemberProcess } from '#ctl/shell/host.ts';
+import { launchWords } from '#terminal/launch-line.ts';
+import type { MemberProcess } from '#terminal/shell/host.ts';
 import { isRunning, type WorldCore } from '#sim/state/world-core.ts';
 
 /** Far above the numbers of a shell's jobs. */

@@ -1,11 +1,11 @@
 /** What etcd's process logs around the life of its member: before it starts, and as its listeners close. */
 
-import type { LaunchFlags } from '#ctl/launch.ts';
-import type { ServerLine } from '#ctl/server/start.ts';
-import { addressOf } from '#ctl/server/tolerated.ts';
-import type { ServerCommand } from '#ctl/shell/host.ts';
-import type { MemberConfig } from '#etcd/contract/step.ts';
-import { isFrom, type Profile } from '#kernel/profile.ts';
+import type { LaunchFlags } from '#terminal/launch.ts';
+import type { ServerLine } from '#terminal/etcd-flags/start.ts';
+import { addressOf } from '#terminal/etcd-flags/tolerated.ts';
+import type { ServerCommand } from '#terminal/shell/host.ts';
+import type { MemberConfig } from '#etcd/server/contract/step.ts';
+import { isFrom, type Profile } from '#base/profile.ts';
 
 const DEFAULT_NAME =
   "it isn't recommended to use default name, please set a value for --name. Note that etcd might run into issue when multiple members have the same default name";

@@ -5,17 +5,17 @@
 
 import * as v from 'valibot';
 
-import type { ServerCommand } from '#ctl/shell/host.ts';
-import type { LaunchFlags } from '#ctl/launch.ts';
-import { conflictText, type ServerProblem } from '#ctl/server/failure.ts';
-import type { Discovery, Registry } from '#ctl/server/discovery-flags.ts';
-import type { LogStyle, ServerLine } from '#ctl/server/start.ts';
-import type { Pipe } from '#ctl/shell/pipe.ts';
-import { readLine, WriteFailed, type Sink, type Streams } from '#ctl/shell/streams.ts';
-import type { Task, TaskGroup } from '#ctl/shell/task.ts';
-import type { Plain } from '#kernel/plain.ts';
-import { NO_NODE } from '#kernel/brand.ts';
-import { concatBytes, utf8, type Bytes } from '#kernel/bytes.ts';
+import type { ServerCommand } from '#terminal/shell/host.ts';
+import type { LaunchFlags } from '#terminal/launch.ts';
+import { conflictText, type ServerProblem } from '#terminal/etcd-flags/failure.ts';
+import type { Discovery, Registry } from '#terminal/etcd-flags/discovery-flags.ts';
+import type { LogStyle, ServerLine } from '#terminal/etcd-flags/start.ts';
+import type { Pipe } from '#terminal/shell/pipe.ts';
+import { readLine, WriteFailed, type Sink, type Streams } from '#terminal/shell/streams.ts';
+import type { Task, TaskGroup } from '#terminal/shell/task.ts';
+import type { Plain } from '#base/plain.ts';
+import { NO_NODE } from '#base/brand.ts';
+import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { portProblem } from '#sim/world/launch.ts';
 import { checkCommand } from '#sim/world/apply-command.ts';
@@ -27,7 +27,7 @@ import { joined, joinFailure, joinWords, searchRecords, wordOf, type Search } fr
 import { logText, serverLine, type LogForm } from '#sim/shell/server/server-log.ts';
 import { isRunning } from '#sim/state/world-core.ts';
 import type { World } from '#sim/world/world.ts';
-import { defaultClusterError, toleratedNote } from '#ctl/server/tolerated.ts';
+import { defaultClusterError, toleratedNote } from '#terminal/etcd-flags/tolerated.ts';
 import { clientPortsClosed, greeting, memberStopped, runningLine } from '#sim/shell/server/process-lines.ts';
 
 /** Log of one member that waits to be printed, bytes; the oldest of more is lost. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { simTime } from '#kernel/brand.ts';
+import { simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playUntil } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';

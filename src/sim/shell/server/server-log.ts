@@ -4,17 +4,17 @@
  * source); 3.4 has the texts of its zap logger, with their fields behind them.
  */
 
-import type { LogStyle, ServerLine } from '#ctl/server/start.ts';
-import { LOG_LEVELS } from '#etcd/contract/log-lines.ts';
-import type { NodeId } from '#kernel/brand.ts';
-import { toHex, type Bytes } from '#kernel/bytes.ts';
-import { civilDate } from '#kernel/calendar.ts';
-import { isFrom } from '#kernel/profile.ts';
-import { decodePlain, isPlainRecord, type Plain } from '#kernel/plain.ts';
-import { decodeEvent } from '#raft/codec/event-codec.ts';
-import type { RaftEvent } from '#raft/event.ts';
-import { logLine } from '#raft/text/log-text.ts';
-import { decodeTrace } from '#trace/event.ts';
+import type { LogStyle, ServerLine } from '#terminal/etcd-flags/start.ts';
+import { LOG_LEVELS } from '#etcd/server/contract/log-lines.ts';
+import type { NodeId } from '#base/brand.ts';
+import { toHex, type Bytes } from '#base/bytes.ts';
+import { civilDate } from '#base/calendar.ts';
+import { isFrom } from '#base/profile.ts';
+import { decodePlain, isPlainRecord, type Plain } from '#base/plain.ts';
+import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
+import type { RaftEvent } from '#etcd/raft/event.ts';
+import { logLine } from '#etcd/raft/text/log-text.ts';
+import { decodeTrace } from '#etcd/trace/event.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 
 /** What lines need to know: the profile decides the form, the epoch what time it is. */

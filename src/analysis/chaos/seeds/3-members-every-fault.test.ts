@@ -1,0 +1,15 @@
+import { describe, expect, it } from 'vitest';
+
+import { EVERY_FAULT } from '#analysis/chaos/fault-plans/mix.ts';
+import { blocksOf, runSeeds } from '#analysis/chaos/testing/many-seeds.ts';
+
+// Seeds 1 to 16 are those of coverage.test.ts.
+describe('40 seeds × 60 virtual seconds of all faults of machines, disks, links, clocks and clients keep 3 members safe (paper §5, figure 3)', () => {
+  it.each(blocksOf(17, 56))('seeds %d to %d', { timeout: 900_000 }, (from, to) => {
+    const { violations, acknowledged, transfers, installs } = runSeeds(3, from, to, EVERY_FAULT);
+    expect(violations).toEqual([]);
+    expect(acknowledged).toBeGreaterThan(1000);
+    expect(transfers).toBeGreaterThan(0);
+    expect(installs).toBeGreaterThan(0);
+  });
+});

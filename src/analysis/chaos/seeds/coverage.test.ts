@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+
+import { Coverage } from '#analysis/chaos/coverage.ts';
+import { EVERY_FAULT, POINTS_MIX, SELDOM_FAULTS } from '#analysis/chaos/fault-plans/mix.ts';
+import { runSeeds } from '#analysis/chaos/testing/many-seeds.ts';
+
+it(
+  'a few seeds of the mixes bring about all that is listed: messages, roles, faults, crash points, happenings, error answers',
+  { timeout: 900_000 },
+  () => {
+    const seen = new Coverage();
+    expect(runSeeds(3, 1, 16, EVERY_FAULT, seen).violations).toEqual([]);
+    expect(runSeeds(3, 1, 6, SELDOM_FAULTS, seen).violations).toEqual([]);
+    expect(runSeeds(3, 1, 6, POINTS_MIX, seen).violations).toEqual([]);
+    expect(seen.missing()).toEqual([]);
+  },
+);

@@ -1,0 +1,175 @@
+/**
+ * The inexpensive checks that run while a simulation does: on the page, and beside the complete checks in chaos runs.
+ * They read the members' traces, each member's status after a step, and every response to a client, in every cluster.
+ */
+
+import type { Slot } from '#sim/state/slot.ts';
+import type { World } from '#sim/world/world.ts';
+import { isRunning, type WorldListener } from '#sim/state/world-core.ts';
+import { ClusterChecks, type SavedClusterChecks } from '#analysis/checker/live/cluster-checks.ts';
+import { HistoryRecorder, type HistoryHooks, type SavedRecorder } from '#analysis/checker/history/recorder.ts';
+import { operationName, type History } from '#analysis/checker/history/operations.ts';
+import type { SavedBlock } from '#analysis/checker/report/bounded-map.ts';
+import { Scoreboard } from '#analysis/checker/report/scoreboard.ts';
+import { TraceChecks, type SavedTraceChecks } from '#analysis/checker/raft/trace-checks.ts';
+import { WatchChecks, type SavedWatchChecks } from '#analysis/checker/live/watch.ts';
+
+export interface LiveRules {
+  /** The history of clients is kept for the complete checks. */
+  readonly keeps: boolean;
+  /** The fastest clock: leases end by their leader's. */
+  readonly clockRateMax: number;
+}
+
+/** Identifies the data that a member serves. */
+interface Store {
+  readonly folder: string | undefined;
+  readonly restores: number;
+  readonly cluster: string;
+}
+
+/** Everything that later verdicts depend on, except for the scoreboard. Stored: see docs/stored-runs.md. */
+export interface SavedLiveChecks {
+  readonly trace: SavedTraceChecks;
+  readonly recorder: SavedRecorder;
+  readonly watches: SavedWatchChecks;
+  readonly clusters: readonly (readonly [string, SavedClusterChecks])[];
+  readonly stores: readonly (readonly [number, Store])[];
+}
+
+/** Mutable; one for each run. */
+export class LiveChecks {
+  readonly board = new Scoreboard();
+  readonly #trace: TraceChecks;
+  readonly #recorder: HistoryRecorder;
+  readonly #watches: WatchChecks;
+  /** By cluster ID. */
+  readonly #clusters = new Map<string, ClusterChecks>();
+  /** By member, as last seen. */
+  readonly #stores = new Map<number, Store>();
+  /** The cluster that {@link history} covers: the first of the run, or its successor once none of its members runs. */
+  #recorded: string | undefined;
+  /** Calls to other clusters than that one. */
+  readonly #unrecorded = new Set<string>();
+  readonly #world: () => World | undefined;
+  readonly #rules: LiveRules;
+
+  /**
+   * @param world undefined before its first instant
+   * @param also notified of requests and responses
+   */
+  constructor(world: () => World | undefined, profile: string, rules: LiveRules, also?: HistoryHooks) {
+    this.#world = world;
+    this.#rules = rules;
+    this.#trace = new TraceChecks(this.board, (actor) => {
+      const slot = world()?.core.slots[actor - 1];
+      return {
+        name: slot?.name ?? `member ${actor}`,
+        folder: slot?.config.folder ?? '',
+        restores: slot?.restores ?? 0,
+        cluster: slot?.cluster?.id ?? '',
+      };
+    });
+    this.#watches = new WatchChecks(this.board, profile === '3.4.23');
+    this.#recorder = new HistoryRecorder(
+      {
+        opened: (operation) => {
+          this.#clusterOf(operation.member)?.clients.opened(operation);
+          also?.opened(operation);
+        },
+        closed: (operation) => {
+          this.#clusterOf(operation.member)?.clients.closed(operation);
+          also?.closed(operation);
+        },
+        watched: (watch, answer) => {
+          const known = this.#clusterOf(watch.member)?.clients.known;
+          if (known !== undefined) this.#watches.watched(watch, answer, known);
+          also?.watched(watch, answer);
+        },
+      },
+      rules.keeps,
+      (term, member) => this.#clusterOf(member)?.isRenewalBinding(term, world()?.now ?? 0) ?? true,
+    );
+  }
+
+  /** To be passed to the simulation. */
+  readonly listener: Pick<Required<WorldListener>, 'call' | 'member'> = {
+    call: (client, number, event, at) => {
+      this.#recorder.hear(client, number, event, at);
+      if (event.type !== 'open') {
+        for (const { v2 } of this.#clusters.values()) v2.hear(client.name, number, event, at);
+        return;
+      }
+      this.#clusterOf(event.member)?.v2.hear(client.name, number, event, at);
+      if (this.#rules.keeps && this.#isUnrecorded(this.#world()?.core.slots[event.member - 1]))
+        this.#unrecorded.add(operationName({ client: client.name, call: number }));
+    },
+    member: (actor, trace) => this.#trace.hear(actor, trace, this.#world()?.now ?? 0),
+  };
+
+  /** See {@link TraceChecks.reachedAt}. */
+  reachedAt(revision: number): number | undefined {
+    return this.#trace.reachedAt(revision);
+  }
+
+  /** Returns the client history for the complete checks, which model a single cluster. */
+  history(): History {
+    const { operations, watches } = this.#recorder.history();
+    const isRecorded = (call: Parameters<typeof operationName>[0]): boolean => !this.#unrecorded.has(operationName(call));
+    return { operations: operations.filter(isRecorded), watches: watches.filter(isRecorded) };
+  }
+
+  #isUnrecorded(slot: Slot | undefined): boolean {
+    return this.#recorded !== undefined && slot?.cluster !== undefined && slot.cluster.id !== this.#recorded;
+  }
+
+  /** Returns the checks of a member's cluster, or undefined if the member has never been in one. */
+  #clusterOf(actor: number): ClusterChecks | undefined {
+    const id = this.#world()?.core.slots[actor - 1]?.cluster?.id ?? this.#stores.get(actor)?.cluster;
+    return id === undefined ? undefined : this.#cluster(id);
+  }
+
+  #cluster(id: string): ClusterChecks {
+    let checks = this.#clusters.get(id);
+    if (checks === undefined) this.#clusters.set(id, (checks = new ClusterChecks(this.board, this.#rules.clockRateMax)));
+    return checks;
+  }
+
+  /** Checks a member after a step. @param at virtual µs */
+  look(at: number, slot: Slot): void {
+    const { status, actor, config, restores = 0 } = slot;
+    if (status === undefined || status.term === 0) return;
+    const known = this.#stores.get(actor);
+    const id = slot.cluster?.id ?? known?.cluster ?? '';
+    const cluster = this.#cluster(id);
+    if (known === undefined || known.folder !== config.folder || known.restores !== restores || known.cluster !== id) {
+      this.#stores.set(actor, { folder: config.folder, restores, cluster: id });
+      if (known !== undefined) cluster.forget();
+    }
+    const slots = this.#world()?.core.slots ?? [];
+    const isSuccessor = this.#isUnrecorded(slot) && !slots.some((other) => isRunning(other) && other.cluster?.id === this.#recorded);
+    if (this.#recorded === undefined || isSuccessor) this.#recorded = slot.cluster?.id;
+    this.#trace.look(actor, status);
+    cluster.look(at, slot, status, slots);
+  }
+
+  /** Returns the state for a checkpoint, without {@link history}. It shares mutable objects, so encode it at once. */
+  save(blocks: SavedBlock[]): SavedLiveChecks {
+    return {
+      trace: this.#trace.save(blocks),
+      recorder: this.#recorder.save(),
+      watches: this.#watches.save(this.#recorder.openWatches()),
+      clusters: [...this.#clusters].map(([id, checks]) => [id, checks.save(blocks)]),
+      stores: [...this.#stores],
+    };
+  }
+
+  /** Loads saved state into checks that have not seen anything yet. */
+  load(saved: SavedLiveChecks, blocks: readonly SavedBlock[]): void {
+    this.#trace.load(saved.trace, blocks);
+    this.#recorder.load(saved.recorder);
+    this.#watches.load(saved.watches, this.#recorder.openWatches());
+    for (const [id, checks] of saved.clusters) this.#cluster(id).load(checks, blocks);
+    for (const [actor, store] of saved.stores) this.#stores.set(actor, store);
+  }
+}

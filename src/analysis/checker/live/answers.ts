@@ -1,0 +1,255 @@
+/**
+ * What clients were promised, held against each answer as it comes: cheap enough for the page, and without looking into
+ * any member. What can be seen from outside alone: answers that are older than what was known before they were asked
+ * for, two writes of one revision, values that contradict each other, leases that end before their time. The complete
+ * checks, which know all that was applied, are in promises/all.ts.
+ */
+
+import { simTime } from '#base/brand.ts';
+import {
+  mayWrite,
+  operationName,
+  type Action,
+  type Answer,
+  type Operation,
+  type TxnRequest,
+  type Version,
+} from '#analysis/checker/history/operations.ts';
+import { operationText, versionText } from '#analysis/checker/history/text.ts';
+import { KnownChanges } from '#analysis/checker/live/known-changes.ts';
+import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
+import type { Scoreboard } from '#analysis/checker/report/scoreboard.ts';
+import type { Property } from '#analysis/checker/report/violation.ts';
+
+/** Writes, sessions and leases that are remembered; the oldest are forgotten. */
+const REMEMBERED_MAX = 5000;
+
+type Opened = Omit<Operation, 'outcome' | 'returnedAt'>;
+type TxnAnswer = Extract<Answer, { readonly type: 'txn' }>;
+
+/** A completed operation, reduced to the fields that later checks and reports need. */
+interface Witness {
+  readonly name: string;
+  readonly text: string;
+  readonly revision: number;
+  readonly returnedAt: number;
+}
+
+/** The newest revision that any client has been shown. */
+interface Floor {
+  readonly revision: number;
+  readonly by: string | undefined;
+}
+
+const NO_FLOOR: Floor = { revision: 0, by: undefined };
+
+interface Lease {
+  /** Virtual µs before which it must not end. */
+  readonly until: number;
+  readonly by: string;
+}
+
+export interface SavedClientChecks {
+  readonly known: SavedMap;
+  readonly newest: Floor;
+  readonly floors: readonly (readonly [string, Floor])[];
+  readonly writers: SavedMap;
+  readonly sessions: SavedMap;
+  readonly leases: SavedMap;
+  readonly revoked: SavedMap;
+}
+
+/** Mutable; one for each cluster. */
+export class ClientChecks {
+  readonly known = new KnownChanges();
+  readonly #board: Scoreboard;
+  readonly #clockRateMax: number;
+  #newest = NO_FLOOR;
+  /** For each open operation, what was known when it began. */
+  readonly #floors = new Map<string, Floor>();
+  readonly #writers = new BoundedMap<number, Pick<Witness, 'name' | 'text'>>(REMEMBERED_MAX);
+  /** The last answer of each session of a client with a member. */
+  readonly #sessions = new BoundedMap<string, Witness>(REMEMBERED_MAX);
+  readonly #leases = new BoundedMap<bigint, Lease>(REMEMBERED_MAX);
+  /** Leases that somebody asked to end. */
+  readonly #revoked = new BoundedMap<bigint, true>(REMEMBERED_MAX);
+
+  /** @param clockRateMax the fastest clock of a member: leases end by it */
+  constructor(board: Scoreboard, clockRateMax = 1) {
+    this.#board = board;
+    this.#clockRateMax = clockRateMax;
+  }
+
+  /** Another store is served from now on (restored, forced): what was known of the old one counts no more. */
+  forget(): void {
+    this.known.clear();
+    this.#newest = NO_FLOOR;
+    this.#writers.clear();
+    this.#sessions.clear();
+    this.#leases.clear();
+    for (const name of this.#floors.keys()) this.#floors.set(name, this.#newest);
+  }
+
+  save(blocks: SavedBlock[]): SavedClientChecks {
+    return {
+      known: this.known.save(blocks),
+      newest: this.#newest,
+      floors: [...this.#floors],
+      writers: this.#writers.save(blocks),
+      sessions: this.#sessions.save(blocks),
+      leases: this.#leases.save(blocks),
+      revoked: this.#revoked.save(blocks),
+    };
+  }
+
+  load(saved: SavedClientChecks, blocks: readonly SavedBlock[]): void {
+    this.known.load(saved.known, blocks);
+    this.#newest = saved.newest;
+    for (const [name, floor] of saved.floors) this.#floors.set(name, floor);
+    this.#writers.load(saved.writers, blocks);
+    this.#sessions.load(saved.sessions, blocks);
+    this.#leases.load(saved.leases, blocks);
+    this.#revoked.load(saved.revoked, blocks);
+  }
+
+  opened(op: Opened): void {
+    this.#floors.set(operationName(op), this.#newest);
+    if (op.request.type === 'lease-revoke') this.#revoked.set(op.request.id, true);
+  }
+
+  closed(op: Operation): void {
+    const name = operationName(op);
+    // A request that was sent before its member joined this cluster has no floor.
+    const floor = this.#floors.get(name) ?? NO_FLOOR;
+    this.#floors.delete(name);
+    const { outcome, request } = op;
+    if (outcome.type === 'failed' && outcome.code === 5) this.#checkLease(op);
+    if (outcome.type !== 'ok') return;
+    const { answer } = outcome;
+    if (request.type === 'lease-grant' || request.type === 'lease-renew') this.#keepLease(op, answer);
+    if (answer.revision === 0) return;
+    const text = operationText(op);
+    this.#checkSession(op, { name, text, revision: answer.revision, returnedAt: op.returnedAt });
+    if (request.type === 'txn' && answer.type === 'txn') this.#checkTxn(op, request, answer, floor, text);
+    if (answer.revision > this.#newest.revision) this.#newest = { revision: answer.revision, by: text };
+  }
+
+  report(property: Property, at: number, members: readonly string[], detail: string, events: readonly string[]): void {
+    this.#board.violated({ property, members, index: 0, at: simTime(at), detail, events });
+  }
+
+  #against(property: Property, op: Operation, detail: string, ...others: readonly (string | undefined)[]): void {
+    const events = others.filter((other) => other !== undefined);
+    this.report(property, op.returnedAt, [operationName(op)], detail, [...events, operationText(op)]);
+  }
+
+  #checkTxn(op: Operation, request: TxnRequest, answer: TxnAnswer, floor: Floor, text: string): void {
+    const { revision } = answer;
+    const actions = answer.succeeded ? request.success : request.failure;
+    const writes = mayWrite(request) && hasWritten(actions, answer);
+    if (!request.serializable) {
+      this.#board.checked('linearizability', op.returnedAt);
+      if (revision < floor.revision || (writes && revision === floor.revision))
+        this.#against(
+          'linearizability',
+          op,
+          `answered with revision ${revision} though revision ${floor.revision} had been answered before it began`,
+          floor.by,
+        );
+    }
+    if (writes) this.#takeWrite(op, actions, answer, text);
+    else for (const [i, action] of actions.entries()) this.#checkRead(op, request, action, answer.results[i], revision);
+  }
+
+  #takeWrite(op: Operation, actions: readonly Action[], { revision, results }: TxnAnswer, by: string): void {
+    this.#board.checked('one-revision', op.returnedAt);
+    const other = this.#writers.get(revision);
+    if (other === undefined) this.#writers.set(revision, { name: operationName(op), text: by });
+    else this.#against('one-revision', op, `revision ${revision} was given to ${other.name} too`, other.text);
+    for (const [i, action] of actions.entries()) {
+      const result = results[i];
+      if (action.type === 'put') this.#learn(op, action.key, revision, action.value, undefined, by);
+      else if (action.type === 'delete' && action.range.end === undefined && result?.type === 'delete' && result.deleted > 0)
+        this.#learn(op, action.range.start, revision, undefined, undefined, by);
+    }
+  }
+
+  #learn(op: Operation, key: string, revision: number, value: string | undefined, whole: Version | undefined, by: string): void {
+    const known = this.known.learn({ key, revision, value, whole, by });
+    if (known !== undefined)
+      this.#against(
+        'linearizability',
+        op,
+        `shows ${JSON.stringify(key)} of revision ${revision} as ${valueText(value)}, where it was seen as ${valueText(known.value)}`,
+        known.by,
+      );
+  }
+
+  #checkRead(op: Operation, request: TxnRequest, action: Action, result: TxnAnswer['results'][number] | undefined, answered: number): void {
+    if (action.type !== 'range' || result?.type !== 'range' || action.countOnly || action.keysOnly) return;
+    const property = request.serializable ? 'serializable-read' : 'linearizability';
+    const at = action.revision === 0 ? answered : action.revision;
+    this.#board.checked(property, op.returnedAt);
+    let by: string | undefined;
+    for (const kv of result.kvs) {
+      const last = this.known.lastAt(kv.key, at);
+      if (kv.mod > at) this.#against(property, op, `shows ${JSON.stringify(kv.key)} of revision ${kv.mod}, asked at revision ${at}`);
+      else if (last !== undefined && last.revision > kv.mod)
+        this.#against(
+          property,
+          op,
+          `read ${JSON.stringify(kv.key)} as ${versionText(kv)} at revision ${at}, after it had been changed at revision ${last.revision}`,
+          last.by,
+        );
+      this.#learn(op, kv.key, kv.mod, kv.value, kv, (by ??= operationText(op)));
+    }
+  }
+
+  /** What one client hears from one member never goes back, not even where it asks for stale reads. */
+  #checkSession(op: Operation, seen: Witness): void {
+    if (op.member === 0) return;
+    this.#board.checked('monotone-revision', op.returnedAt);
+    const session = `${op.client} ${op.member}`;
+    const before = this.#sessions.get(session);
+    const isBack = before !== undefined && seen.revision < before.revision;
+    if (!isBack) this.#sessions.set(session, seen);
+    else if (before.returnedAt < op.invokedAt)
+      this.#against('monotone-revision', op, `the member answered with revision ${seen.revision} after ${before.revision}`, before.text);
+  }
+
+  /** A lease lives at least its time from when it was asked for. */
+  #keepLease(op: Operation, answer: Answer): void {
+    if (answer.type !== 'lease') return;
+    this.#board.checked('lease-floor', op.returnedAt);
+    const until = op.invokedAt + (Number(answer.ttl) * 1_000_000) / this.#clockRateMax;
+    const known = this.#leases.get(answer.id);
+    if (known === undefined || known.until < until) this.#leases.set(answer.id, { until, by: operationText(op) });
+  }
+
+  /** A lease was not found. */
+  #checkLease(op: Operation): void {
+    const { request } = op;
+    const ids = 'id' in request ? [request.id] : request.type === 'txn' ? leasesOf(request) : [];
+    for (const id of ids) {
+      const lease = this.#leases.get(id);
+      if (lease === undefined || this.#revoked.has(id) || op.returnedAt >= lease.until) continue;
+      this.#against(
+        'lease-floor',
+        op,
+        `lease ${id.toString(16)} was gone before its time at ${(lease.until / 1000).toFixed(3)} ms`,
+        lease.by,
+      );
+    }
+  }
+}
+
+const leasesOf = ({ success, failure }: TxnRequest): readonly bigint[] =>
+  [...success, ...failure].flatMap((action) => (action.type === 'put' && action.lease !== 0n ? [action.lease] : []));
+
+const hasWritten = (actions: readonly Action[], { results }: TxnAnswer): boolean =>
+  actions.some(({ type }, i) => {
+    const result = results[i];
+    return type === 'put' || (type === 'delete' && result?.type === 'delete' && result.deleted > 0);
+  });
+
+const valueText = (value: string | undefined): string => (value === undefined ? 'deleted' : JSON.stringify(value.slice(0, 24)));

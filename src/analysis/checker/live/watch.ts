@@ -1,0 +1,142 @@
+/**
+ * The rules of watches (promises/watch.ts), held against each answer as it comes, as far as they can be seen from what
+ * clients know: filter, ordered, unique, atomic, bookmarkable, resumable whole; reliable, previous values and creations
+ * where somebody has seen the change otherwise.
+ */
+
+import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
+import { present } from '#base/assert.ts';
+import { simTime } from '#base/brand.ts';
+import type { KnownChanges } from '#analysis/checker/live/known-changes.ts';
+import type { Watch, WatchAnswer, WatchedEvent } from '#analysis/checker/history/operations.ts';
+import { rangeText, versionText } from '#analysis/checker/history/text.ts';
+import type { Scoreboard } from '#analysis/checker/report/scoreboard.ts';
+import type { Property } from '#analysis/checker/report/violation.ts';
+
+interface Progress {
+  readonly name: string;
+  /** Revision of the newest event. */
+  last: number;
+  /** Keys of that revision that came. */
+  readonly lastKeys: Set<string>;
+  /** The answer before was cut in a revision, and said so. */
+  isFragment: boolean;
+  /** Nothing up to this revision may come any more. */
+  bookmark: number;
+}
+
+/** The progress of each open watch, in the order in which the watches were passed to `save`. */
+export type SavedWatchChecks = readonly (Omit<Progress, 'lastKeys'> & { readonly lastKeys: readonly string[] })[];
+
+/** Mutable; one for each run. */
+export class WatchChecks {
+  readonly #board: Scoreboard;
+  readonly #isOldRelease: boolean;
+  readonly #progress = new WeakMap<Watch, Progress>();
+
+  /** @param isOldRelease see WatchRules of promises/watch.ts */
+  constructor(board: Scoreboard, isOldRelease: boolean) {
+    this.#board = board;
+    this.#isOldRelease = isOldRelease;
+  }
+
+  save(open: readonly Watch[]): SavedWatchChecks {
+    return open.map((watch) => {
+      const { name, last, lastKeys, isFragment, bookmark } = this.#of(watch);
+      return { name, last, lastKeys: [...lastKeys], isFragment, bookmark };
+    });
+  }
+
+  load(saved: SavedWatchChecks, open: readonly Watch[]): void {
+    for (const [i, { name, last, lastKeys, isFragment, bookmark }] of saved.entries())
+      this.#progress.set(present(open[i], 'a saved watch'), { name, last, lastKeys: new Set(lastKeys), isFragment, bookmark });
+  }
+
+  /** @param known the changes seen in the watch's cluster */
+  watched(watch: Watch, answer: WatchAnswer | undefined, known: KnownChanges): void {
+    if (answer === undefined) return;
+    const progress = this.#of(watch);
+    const { at, revision, events, fragment } = answer;
+    if (events.length === 0) {
+      this.#board.checked('watch-bookmarkable', at);
+      if (!this.#isOldRelease) progress.bookmark = Math.max(progress.bookmark, revision);
+      return;
+    }
+    if (!progress.isFragment && events[0]?.kv.mod === progress.last)
+      this.#report('watch-atomic', progress, at, `revision ${progress.last} was split over two answers`);
+    for (const event of events) this.#checkEvent(watch, progress, event, at, known);
+    for (const property of ALWAYS) this.#board.checked(property, at);
+    progress.isFragment = fragment;
+  }
+
+  #of(watch: Watch): Progress {
+    const known = this.#progress.get(watch);
+    if (known !== undefined) return known;
+    const name = `${watch.client}#${watch.call} watch ${watch.id} of ${rangeText(watch.range)} from ${watch.startRevision}`;
+    const fresh: Progress = { name, last: 0, lastKeys: new Set(), isFragment: false, bookmark: 0 };
+    this.#progress.set(watch, fresh);
+    return fresh;
+  }
+
+  #report(property: Property, { name }: Progress, at: number, detail: string, ...events: readonly string[]): void {
+    this.#board.violated({ property, members: [name], index: 0, at: simTime(at), detail, events });
+  }
+
+  #checkEvent(watch: Watch, progress: Progress, event: WatchedEvent, at: number, known: KnownChanges): void {
+    const { kv, type } = event;
+    const text = eventText(type, kv);
+    if (!isInRange(kv.key, watch.range)) this.#report('watch-filter', progress, at, `${text} lies outside of its range`);
+    if (type === 'put' ? watch.noPut : watch.noDelete) this.#report('watch-filter', progress, at, `${text} was filtered out`);
+    if (kv.mod < progress.last) this.#report('watch-ordered', progress, at, `${text} came after revision ${progress.last}`);
+    if (kv.mod === progress.last && progress.lastKeys.has(kv.key)) this.#report('watch-unique', progress, at, `${text} came twice`);
+    if (kv.mod < (watch.startRevision > 0 ? watch.startRevision : watch.createdRevision + 1))
+      this.#report('watch-resumable', progress, at, `${text} lies before its start`);
+    if (kv.mod <= progress.bookmark)
+      this.#report('watch-bookmarkable', progress, at, `${text} came after a notice of revision ${progress.bookmark}`);
+    this.#checkContent(watch, progress, event, at, known);
+    if (kv.mod > progress.last) {
+      progress.last = kv.mod;
+      progress.lastKeys.clear();
+    }
+    progress.lastKeys.add(kv.key);
+  }
+
+  #checkContent(watch: Watch, progress: Progress, { kv, type, previous }: WatchedEvent, at: number, known: KnownChanges): void {
+    const text = eventText(type, kv);
+    const before = known.lastAt(kv.key, kv.mod - 1);
+    // Of one key a watch tells each change: one that somebody knows of, after the last that was told, and that has not
+    // come, is missing.
+    if (before !== undefined && before.revision > progress.last && before.revision >= (watch.startRevision || watch.createdRevision + 1)) {
+      const isWanted = before.value === undefined ? !watch.noDelete : !watch.noPut;
+      const isForgotten = this.#isOldRelease && before.value === undefined;
+      if (isWanted && !isForgotten)
+        this.#report(
+          'watch-reliable',
+          progress,
+          at,
+          `revision ${before.revision} of ${JSON.stringify(kv.key)} never came, though ${text} did`,
+          before.by,
+        );
+    }
+    if (type === 'put' && (kv.create === kv.mod) !== (kv.version === 1))
+      this.#report('watch-is-create', progress, at, `${text} shows ${versionText(kv)}`);
+    if (previous !== undefined && before !== undefined && previous.mod < before.revision)
+      this.#report('watch-prev-kv', progress, at, `${text} shows ${versionText(previous)} before it`, before.by);
+    const whole = type === 'put' ? kv : undefined;
+    const other = known.learn({ key: kv.key, revision: kv.mod, value: whole?.value, whole, by: `${progress.name}: ${text}` });
+    if (other !== undefined) this.#report('watch-reliable', progress, at, `${text} is told otherwise than it was seen before`, other.by);
+  }
+}
+
+const eventText = (type: WatchedEvent['type'], kv: WatchedEvent['kv']): string => `${type} ${JSON.stringify(kv.key)} of revision ${kv.mod}`;
+
+const ALWAYS = [
+  'watch-filter',
+  'watch-ordered',
+  'watch-unique',
+  'watch-atomic',
+  'watch-resumable',
+  'watch-reliable',
+  'watch-prev-kv',
+  'watch-is-create',
+] as const;

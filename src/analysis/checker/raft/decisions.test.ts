@@ -1,0 +1,384 @@
+/**
+ * What comes of wrong decisions, played on by the real members: each breaks the guarantee that it is said to put at
+ * risk, or nothing.
+ */
+import { describe, expect, it } from 'vitest';
+
+import { runChaos } from '#analysis/chaos/run.ts';
+import { seedPlan } from '#analysis/chaos/seed-plan.ts';
+import { DEFAULT_MIX } from '#analysis/chaos/fault-plans/mix.ts';
+import { playChecked } from '#analysis/chaos/checked-scenario.ts';
+import { Person } from '#analysis/checker/testing/person.ts';
+import type { DecisionName, Guarantee, OwnReason, QuestionKind } from '#base/decision.ts';
+import { isSameDecision } from '#sim/deciding/question.ts';
+import { guaranteeAtRisk } from '#sim/deciding/consequence.ts';
+import { eventIdFromNumber } from '#base/brand.ts';
+import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
+import type { Question } from '#sim/deciding/due.ts';
+import { ownStep } from '#sim/deciding/own-step.ts';
+import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
+import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
+
+interface Case {
+  readonly kind: QuestionKind;
+  readonly does: DecisionName;
+  /** Why the member would not have done it. */
+  readonly reason: OwnReason;
+  readonly member: string;
+  readonly breaks: Guarantee;
+  readonly script: string;
+}
+
+const THREE = `play new --nodes 3 --seed 7 --prevote=false
+play timeout etcd-1
+play until "leader = etcd-1 and commit >= 8 on all" --within 10s
+play run 300ms`;
+const NO_LEASE = THREE.replace('--prevote=false', '--prevote=false --check-quorum=false');
+const ELECTION = `play new --nodes 3 --seed 7 --prevote=false
+play run 20ms
+play timeout etcd-1`;
+const PUTS = `${THREE}
+etcdctl put a 1
+etcdctl put a 2`;
+/** The leader is cut off, and comes back when another one leads. */
+const DEPOSED = `${THREE.replace('--prevote=false', '--prevote=false --check-quorum=false')}
+play link etcd-1 <> etcd-2 --cut
+play link etcd-1 <> etcd-3 --cut
+play until "leader = etcd-2 or leader = etcd-3" --within 20s
+play heal`;
+/** Another candidate asks etcd-5 for the vote that it has not given, when a majority has elected the leader. */
+const LATE_CANDIDATE = `play new --nodes 5 --seed 7 --prevote=false --check-quorum=false
+play run 20ms
+play link etcd-4 > etcd-2 --latency 300ms
+play link etcd-4 > etcd-3 --latency 300ms
+play link etcd-4 > etcd-5 --latency 300ms
+play link etcd-1 > etcd-4 --latency 400ms
+play link etcd-1 > etcd-5 --cut
+play timeout etcd-1 etcd-4
+play run 50ms
+play link etcd-1 > etcd-5 --cut=false
+play run 1s`;
+/** What etcd-3 lacks is compacted. */
+const FAR_BEHIND = `play new --nodes 3 --seed 7 --snapshot-count 20 --catch-up-entries 2
+play timeout etcd-1
+play until "leader = etcd-1 and commit >= 8 on all" --within 10s
+play kill etcd-3
+for i in $(seq 40); do etcdctl put a $i; done
+play restart etcd-3`;
+/** What the leader sent arrives when another one leads. */
+const LATE = `${THREE}
+play link etcd-1 > etcd-2 --latency 4s
+play run 300ms
+play kill etcd-1
+play run 4s`;
+const FIVE = THREE.replace('--nodes 3', '--nodes 5').replace('commit >= 8', 'commit >= 12');
+
+const CASES: readonly Case[] = [
+  {
+    kind: 'vote',
+    does: 'grant',
+    reason: 'voted-for-other',
+    member: 'etcd-3',
+    breaks: 'election-safety',
+    script: `play new --nodes 3 --seed 7 --prevote=false
+play run 20ms
+play timeout etcd-1 etcd-2
+play run 2s`,
+  },
+  {
+    kind: 'vote',
+    does: 'grant',
+    reason: 'log-not-up-to-date',
+    member: 'etcd-2',
+    breaks: 'leader-completeness',
+    script: `${NO_LEASE}
+play isolate etcd-3
+etcdctl put a 1
+play kill etcd-1
+play heal
+play timeout etcd-3
+play run 3s`,
+  },
+  {
+    kind: 'vote',
+    does: 'grant',
+    reason: 'lower-term',
+    member: 'etcd-3',
+    breaks: 'election-safety',
+    script: `play new --nodes 3 --seed 7 --prevote=false --check-quorum=false
+play run 20ms
+play link etcd-1 <> etcd-2 --cut
+play link etcd-2 > etcd-3 --latency 600ms
+play timeout etcd-1 etcd-2
+play run 300ms
+play link etcd-1 <> etcd-3 --cut
+play link etcd-3 > etcd-2 --cut
+play timeout etcd-3
+play run 50ms
+play link etcd-3 > etcd-2 --cut=false
+play run 2s`,
+  },
+  {
+    kind: 'votes',
+    does: 'lead',
+    reason: 'no-majority',
+    member: 'etcd-1',
+    breaks: 'election-safety',
+    script: `play new --nodes 3 --seed 7 --prevote=false
+play run 20ms
+play link etcd-1 > etcd-3 --latency 100ms
+play timeout etcd-1 etcd-2
+play run 2s`,
+  },
+  {
+    kind: 'append',
+    does: 'append',
+    reason: 'no-match',
+    member: 'etcd-1',
+    breaks: 'log-matching',
+    script: `${FIVE}
+play partition etcd-1,etcd-2 / etcd-3,etcd-4,etcd-5
+&a at etcd-1: etcdctl put a 1
+&b at etcd-1: etcdctl put b 1
+&c at etcd-1: etcdctl put c 1
+play until "leader = etcd-3 or leader = etcd-4 or leader = etcd-5" --within 20s
+at leader: etcdctl put a 2
+at leader: etcdctl put b 2
+play timeout leader --step-down
+play until "leader = etcd-3 or leader = etcd-4 or leader = etcd-5" --within 20s
+play heal
+play run 3s`,
+  },
+  {
+    kind: 'append',
+    does: 'acknowledge',
+    reason: 'fits',
+    member: 'etcd-2',
+    breaks: 'leader-completeness',
+    script: `${THREE}
+play isolate etcd-3
+etcdctl put a 1
+play kill etcd-1
+play heal
+play run 10s`,
+  },
+  {
+    kind: 'old-leader',
+    does: 'append',
+    reason: 'old-term',
+    member: 'etcd-2',
+    breaks: 'state-machine-safety',
+    script: `${NO_LEASE}
+play link etcd-1 <> etcd-3 --cut
+play link etcd-1 > etcd-2 --latency 500ms
+&old at etcd-1: etcdctl put a old
+play timeout etcd-3
+play until "leader = etcd-3" --within 400ms
+&new at etcd-3: etcdctl put a new
+play run 3s`,
+  },
+  {
+    kind: 'other-leader',
+    does: 'lead',
+    reason: 'higher-term',
+    member: 'etcd-1',
+    breaks: 'election-safety',
+    script: `${NO_LEASE}
+play isolate etcd-1
+play until "leader = etcd-2 or leader = etcd-3" --within 20s
+play heal
+play run 2s`,
+  },
+  {
+    kind: 'commit',
+    does: 'commit',
+    reason: 'no-majority',
+    member: 'etcd-1',
+    breaks: 'leader-completeness',
+    script: `${FIVE}
+play partition etcd-1,etcd-2 / etcd-3,etcd-4,etcd-5
+&a at etcd-1: etcdctl put a 1
+play run 10s`,
+  },
+  {
+    // The figure 8 of the paper. The value is so large that one message carries one entry.
+    kind: 'commit',
+    does: 'commit',
+    reason: 'older-term',
+    member: 'etcd-1',
+    breaks: 'leader-completeness',
+    script: `big=$(printf '%0100000d' 1)
+${NO_LEASE}
+play isolate etcd-1
+&old at etcd-1: etcdctl put a $big$big$big$big$big$big$big$big$big$big$big
+play until "entry 9 = 2 on etcd-1" --within 1s
+play run 20ms
+play kill etcd-1
+play timeout etcd-2
+play until "role = leader on etcd-2 and entry 9 = 3 on etcd-2" --within 1s
+play isolate etcd-2
+play run 20ms
+play kill etcd-2
+play restart etcd-1
+play heal
+play timeout etcd-1
+play until "role = leader on etcd-1 and term >= 4 on etcd-1" --within 10s
+play until "entry 9 = 2 on etcd-1 and entry 9 = 2 on etcd-3" --within 2s
+play link etcd-1 > etcd-3 --cut
+play run 300ms
+play kill etcd-1
+play restart etcd-2
+play run 10s`,
+  },
+  {
+    kind: 'refused',
+    does: 'count',
+    reason: 'goes-back',
+    member: 'etcd-1',
+    breaks: 'leader-completeness',
+    script: `${THREE}
+play isolate etcd-3
+etcdctl put a 1
+play kill etcd-2
+&b at etcd-1: etcdctl put b 1
+play run 200ms
+play heal
+play until "commit >= 10 on etcd-1" --within 1s
+play kill etcd-1
+play restart etcd-2
+play run 10s`,
+  },
+  {
+    kind: 'read',
+    does: 'answer',
+    reason: 'may-be-deposed',
+    member: 'etcd-1',
+    breaks: 'linearizability',
+    script: `${FIVE.replace('--prevote=false', '--prevote=false --check-quorum=false')}
+etcdctl put a old
+play partition etcd-1,etcd-2 / etcd-3,etcd-4,etcd-5
+play until "leader = etcd-3 or leader = etcd-4 or leader = etcd-5" --within 20s
+at etcd-3: etcdctl put a new
+&read at etcd-2: etcdctl get a
+play run 2s`,
+  },
+  {
+    kind: 'proposal',
+    does: 'commit',
+    reason: 'leader-appends',
+    member: 'etcd-1',
+    breaks: 'leader-completeness',
+    script: `${FIVE}
+play partition etcd-1,etcd-2 / etcd-3,etcd-4,etcd-5
+&a at etcd-2: etcdctl put a 1
+play run 10s`,
+  },
+];
+
+describe('a wrong decision', () => {
+  it.each(CASES)('$kind: $does, against $reason, breaks $breaks', ({ kind, does, reason, member, breaks, script }) => {
+    const person = new Person(({ own, choices, message, standing, ...question }) => {
+      // Before the cluster serves, nobody was promised anything.
+      const isMeant = question.kind === kind && own.reason === reason && (does !== 'acknowledge' || standing.status.commit >= 8);
+      const chosen = choices.findLast((choice) => choice.does === does);
+      return isMeant && chosen && guaranteeAtRisk(kind, chosen, own, message, standing) === breaks ? chosen : undefined;
+    }, member);
+    const scenario = { text: `${script}\n`, broken: [], disruption: false, atEnd: 'nothing' } as const;
+    const sound = playChecked(scenario, createEtcdHost());
+    expect(sound.violations).toEqual([]);
+    const { violations } = playChecked({ ...scenario, person: person.look }, createEtcdHost());
+    expect(person.wrong.length).toBeGreaterThan(0);
+    expect(violations.map(({ property }) => property)).toContain(breaks);
+  });
+});
+
+/** Decisions that cost time at most: where they come up, and how. `reason`: of the member's own step; left out: any. */
+const HARMLESS: readonly (Pick<Case, 'kind' | 'does' | 'member' | 'script'> & { readonly reason?: OwnReason })[] = [
+  { kind: 'vote', does: 'refuse', member: 'etcd-2', script: ELECTION },
+  { kind: 'vote', does: 'ignore', member: 'etcd-2', script: ELECTION },
+  { kind: 'vote', does: 'grant', reason: 'in-lease', member: 'etcd-2', script: `${THREE}\nplay timeout etcd-3` },
+  { kind: 'pre-vote', does: 'refuse', member: 'etcd-2', script: ELECTION.replace('--prevote=false', '') },
+  { kind: 'pre-vote', does: 'ignore', member: 'etcd-2', script: ELECTION.replace('--prevote=false', '') },
+  { kind: 'pre-vote', does: 'grant', member: 'etcd-2', script: `${THREE.replace('--prevote=false', '')}\nplay timeout etcd-3` },
+  { kind: 'vote', does: 'grant', reason: 'follows-a-leader', member: 'etcd-5', script: LATE_CANDIDATE },
+  {
+    kind: 'votes',
+    does: 'lead',
+    reason: 'no-majority',
+    member: 'etcd-1',
+    script: 'play new --nodes 5 --seed 7\nplay run 20ms\nplay timeout etcd-1',
+  },
+  { kind: 'snapshot', does: 'ignore', member: 'etcd-3', script: FAR_BEHIND },
+  { kind: 'votes', does: 'wait', member: 'etcd-1', script: ELECTION },
+  { kind: 'votes', does: 'step-down', member: 'etcd-1', script: ELECTION },
+  { kind: 'append', does: 'refuse', member: 'etcd-2', script: PUTS },
+  { kind: 'append', does: 'ignore', member: 'etcd-2', script: PUTS },
+  { kind: 'old-leader', does: 'ignore', member: 'etcd-2', script: LATE },
+  { kind: 'old-leader', does: 'append', member: 'etcd-3', script: DEPOSED },
+  { kind: 'other-leader', does: 'ignore', member: 'etcd-1', script: DEPOSED },
+  { kind: 'commit', does: 'commit', member: 'etcd-1', script: PUTS },
+  { kind: 'refused', does: 'ignore', member: 'etcd-1', script: `${THREE}\nplay isolate etcd-3\netcdctl put a 1\nplay heal` },
+  { kind: 'read', does: 'ignore', member: 'etcd-1', script: `${THREE}\n&read at etcd-2: etcdctl get a` },
+  { kind: 'proposal', does: 'ignore', member: 'etcd-1', script: `${THREE}\n&put at etcd-2: etcdctl put a 1` },
+  { kind: 'timeout-now', does: 'ignore', member: 'etcd-2', script: `${THREE}\netcdctl move-leader 72ab37cc61e2023b` },
+];
+
+describe('a decision that is said to cost time at most', () => {
+  it.each(HARMLESS)('$kind: $does breaks nothing, and the cluster goes on', ({ kind, does, reason, member, script }) => {
+    // Whoever decides so for ever keeps the cluster from ever going on.
+    const person = new Person(({ own, choices, message, standing, ...question }) => {
+      // A member that starts tells the others of itself, and tries again only after seconds.
+      const isStarting = kind === 'proposal' && standing.status.commit < 8;
+      if (question.kind !== kind || isStarting || person.wrong.length >= 3 || own.reason !== (reason ?? own.reason)) return undefined;
+      return choices.find((each) => {
+        return (
+          each.does === does && !isSameDecision(each, own.decision) && guaranteeAtRisk(kind, each, own, message, standing) === undefined
+        );
+      });
+    }, member);
+    const text = `${script}\nplay until "leader" --within 60s\nplay run 3s\n&last at leader: etcdctl put last 1\nplay until "outcome last = ok" --within 20s\n`;
+    const { violations, failure } = playChecked(
+      { text, broken: [], disruption: false, atEnd: 'nothing', person: person.look },
+      createEtcdHost(),
+    );
+    expect({ failure, violations }).toEqual({ failure: undefined, violations: [] });
+    expect(person.wrong.length).toBeGreaterThan(0);
+  });
+});
+
+it('whoever says that it has a snapshot and keeps its log is stopped by etcd itself, and nothing is lost', () => {
+  const person = new Person(({ kind }) => (kind === 'snapshot' ? { does: 'acknowledge' } : undefined), 'etcd-3');
+  const scenario = { text: `${FAR_BEHIND}\nplay run 3s\n`, broken: [], disruption: false, atEnd: 'nothing' } as const;
+  const { violations } = playChecked({ ...scenario, person: person.look }, createEtcdHost());
+  expect(new Set(violations.map(({ property }) => property))).toEqual(new Set(['durable-before-sent', 'crash']));
+  expect(violations.find(({ property }) => property === 'crash')?.detail).toMatch(/^tocommit\(\d+\) is out of range/);
+});
+
+describe('a person who decides as the members would', () => {
+  it('leaves the trace of random runs with faults as it is without anybody', () => {
+    for (let seed = 1; seed <= 2; seed++) {
+      const plan = seedPlan(seed, 3, 3_000_000, DEFAULT_MIX);
+      const person = new Person(({ own }) => own.decision);
+      const played = runChaos({ ...plan, person: person.look }, createEtcdHost());
+      expect(person.asked).toBeGreaterThan(30);
+      expect(played.hash).toBe(runChaos(plan, createEtcdHost()).hash);
+    }
+  });
+
+  it('is told what they really do, and why', () => {
+    const events: TraceEvent[] = [];
+    const asked: Question[] = [];
+    const person = new Person((question) => void asked.push(question));
+    const sink = { block: (bytes: Uint8Array) => void events.push(...decodeTrace(bytes)) };
+    runChaos({ ...seedPlan(3, 3, 3_000_000, DEFAULT_MIX), person: person.look, sink }, createEtcdHost());
+    const deliveries = new Map(events.flatMap((event) => (event.type === 'message-delivered' ? [[event.sent, event.id]] : [])));
+    const wrong = asked.flatMap(({ event, kind, message, standing, own }) => {
+      const delivery = deliveries.get(eventIdFromNumber(event));
+      const done = events.flatMap((each) => (each.type === 'raft' && each.cause === delivery ? [decodeEvent(each.event)] : []));
+      const real = ownStep(kind, message, standing, done);
+      return real !== undefined && isSameDecision(real.decision, own.decision) && real.reason === own.reason ? [] : [{ kind, own, real }];
+    });
+    expect(asked.length).toBeGreaterThan(50);
+    expect(wrong).toEqual([]);
+  });
+});

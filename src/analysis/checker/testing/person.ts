@@ -1,0 +1,44 @@
+/** A person who decides for members, as a test says. */
+
+import type { Decision } from '#base/decision.ts';
+import { mayBeAsked, nextQuestion, type Question } from '#sim/deciding/due.ts';
+import { isSameDecision } from '#sim/deciding/question.ts';
+import type { SyncNodeHost } from '#sim/state/node-host.ts';
+import type { World } from '#sim/world/world.ts';
+
+/** What a member is told to do; undefined leaves it to itself. */
+export type Decide = (question: Question) => Decision | undefined;
+
+/** Mutable; one for each run. */
+export class Person {
+  readonly #decide: Decide;
+  readonly #member: string | undefined;
+  readonly #answered = new Set<number>();
+  /** Decisions that were not the member's own. */
+  readonly wrong: (Question & { readonly chosen: Decision })[] = [];
+  asked = 0;
+
+  /** @param member whom it decides for; undefined: all. Each question takes some milliseconds */
+  constructor(decide: Decide, member?: string) {
+    this.#decide = decide;
+    this.#member = member;
+  }
+
+  /** Answers all that members are asked in the next instant. */
+  readonly look = (world: World, host: SyncNodeHost): void => {
+    const isAnswered = (event: number): boolean => this.#answered.has(event);
+    for (const { actor, name } of world.core.slots) {
+      if (name !== (this.#member ?? name)) continue;
+      while (mayBeAsked(world, actor, isAnswered)) {
+        const question = nextQuestion(world, world.core.programs, host.checkpoint(actor), isAnswered);
+        if (question === undefined) break;
+        this.asked++;
+        this.#answered.add(question.event);
+        const chosen = this.#decide(question);
+        if (chosen === undefined || isSameDecision(chosen, question.own.decision)) continue;
+        this.wrong.push({ ...question, chosen });
+        world.submit({ type: 'decide', event: question.event, ...chosen });
+      }
+    }
+  };
+}

@@ -1,0 +1,165 @@
+/** Plays a run again: as it was recorded up to an instant, and from there on with other luck. */
+
+import { LiveChecks } from '#analysis/checker/live/all.ts';
+import type { Property } from '#analysis/checker/report/violation.ts';
+import { hasChecks, termAt, OutcomeWatch, type EtcdHost, type Outcome } from '#analysis/decision-point/outcome.ts';
+import { isIntervention } from '#analysis/decision-point/interventions.ts';
+import { eventId, simTime } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
+import { playInstant } from '#sim/hosts/player.ts';
+import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
+import { restoreCheckpoint, takeCheckpoint, type Checkpoint } from '#sim/world/checkpoint.ts';
+import { World, type WorldSetup } from '#sim/world/world.ts';
+import { forEachRecord } from '#etcd/trace/event.ts';
+
+/** A run that was played. */
+export interface PlayedRun {
+  readonly spec: RunSpec;
+  readonly programs: WorldSetup['programs'];
+  /** Where replays begin; undefined: at the beginning of the run. */
+  readonly base: Checkpoint | undefined;
+  /** Nothing later is looked at, virtual µs. */
+  readonly until: number;
+}
+
+/** The run up to its outcome. */
+export interface Course {
+  /**
+   * Times of its instants from the first that can be asked about, up to the last that the outcome may turn on. Virtual
+   * µs.
+   */
+  readonly instants: readonly number[];
+  /** When the outcome was there, virtual µs. */
+  readonly outcomeAt: number;
+  /** What was done by then. */
+  readonly commands: readonly TimedCommand[];
+}
+
+/** `recorded`: all that was done after the instant is done again. `untouched`: without faults and maintenance. */
+export type Line = 'recorded' | 'untouched';
+
+/** How much longer than the run itself another course may take, in election timeouts. */
+const LONGER = 3;
+
+/** A world where replays of the run begin, and its members. */
+export function beginCourse(
+  { spec, programs, base }: PlayedRun,
+  watch: Pick<OutcomeWatch, 'listener'> & Partial<Pick<OutcomeWatch, 'attach'>>,
+): { readonly world: World; readonly host: EtcdHost } {
+  const host = createEtcdHost();
+  const setup = { spec, programs, listener: watch.listener };
+  const world = base === undefined ? World.begin(setup) : restoreCheckpoint(setup, base, host);
+  watch.attach?.(world, host);
+  return { host, world };
+}
+
+/** Plays the run as it was, up to its outcome; undefined if that does not come. */
+export function courseOf(run: PlayedRun, outcome: Outcome): Course | undefined {
+  const watch = new OutcomeWatch(outcome, run.spec.options.profile);
+  const { world, host } = beginCourse(run, watch);
+  const instants: number[] = [];
+  const commandsTo = (at: number): readonly TimedCommand[] => run.spec.commands.filter((command) => command.at <= at);
+  let begun = outcome.type !== 'entry';
+  // A condition is there from when on it holds to the end.
+  let since: number | undefined;
+  for (let next = world.nextInstantAt(); next !== undefined && next <= run.until; next = world.nextInstantAt()) {
+    const instant = playInstant(world, host);
+    if (instant === undefined) break;
+    // Before an entry was written there is nothing that could be lost.
+    begun ||= outcome.type === 'entry' && world.core.slots.some(({ actor }) => termAt(host, actor, outcome.index) === outcome.term);
+    if (begun) instants.push(world.played);
+    const came = watch.look(world, host, instant);
+    if (came !== undefined) return came ? { instants, outcomeAt: world.played, commands: commandsTo(world.played) } : undefined;
+    since = watch.holds(world, host) ? (since ?? instants.length) : undefined;
+  }
+  if (outcome.type === 'checked') since = instants.filter((at) => at <= outcome.at).length;
+  if (since === undefined) return undefined;
+  const commands = commandsTo(run.until);
+  // A condition may go on holding only because of a later fault: a member stays dead since its disk was wiped.
+  const last = outcome.type === 'condition' ? commands.findLast(({ command }) => isIntervention(command, run.spec.options)) : undefined;
+  const count = Math.max(since, instants.findIndex((at) => at >= (last?.at ?? 0)) + 1);
+  return { instants: instants.slice(0, count), outcomeAt: instants[since - 1] ?? 0, commands };
+}
+
+/** The first guarantee that falls in a run, or a certain one if it does; undefined if none does. */
+export function fallenIn(run: PlayedRun, property?: string): Property | undefined {
+  const seen: { world?: World } = {};
+  const checks = new LiveChecks(() => seen.world, run.spec.options.profile, { keeps: false, clockRateMax: 1 });
+  const { world, host } = beginCourse(run, checks);
+  seen.world = world;
+  for (let next = world.nextInstantAt(); next !== undefined && next <= run.until; next = world.nextInstantAt()) {
+    for (const { actor } of playInstant(world, host)?.work ?? []) {
+      const slot = world.core.slots[actor - 1];
+      if (slot !== undefined) checks.look(world.played, slot);
+    }
+  }
+  return checks.board.violations.find((found) => property === undefined || found.property === property)?.property;
+}
+
+export interface Replay {
+  readonly run: PlayedRun;
+  readonly course: Course;
+  readonly outcome: Outcome;
+  readonly line: Line;
+}
+
+/**
+ * Plays the run on from an instant with the luck of one seed after another.
+ * @returns whether the outcome came again with a seed
+ */
+export function replaysFrom({ run, course, outcome, line }: Replay, at: number): (seed: number) => boolean {
+  const played = { ...run, spec: { ...run.spec, commands: course.commands } };
+  let there: Checkpoint | undefined;
+  return (seed) => {
+    const watch = new OutcomeWatch(outcome, run.spec.options.profile);
+    const { world, host } = beginCourse({ ...played, base: there ?? run.base }, watch);
+    while (there === undefined && (world.nextInstantAt() ?? Infinity) <= at) {
+      const instant = playInstant(world, host);
+      if (instant !== undefined) watch.pass(world, instant);
+    }
+    if (!hasChecks(outcome)) there ??= takeCheckpoint(world, host);
+    return playOn({ run, course, outcome, line }, { world, host, watch }, seed);
+  };
+}
+
+interface Standing {
+  readonly world: World;
+  readonly host: EtcdHost;
+  readonly watch: OutcomeWatch;
+}
+
+/** Takes another course from where the run stands. */
+function playOn({ run, course, outcome, line }: Replay, { world, host, watch }: Standing, seed: number): boolean {
+  const { spec } = run;
+  const next = (): number => world.nextInstantAt() ?? Infinity;
+  const { slots } = world.core;
+  // A message that was sent later is another one in another course.
+  const isThere = ({ command }: TimedCommand): boolean =>
+    command.type !== 'message' || slots.some(({ actor, nextEvent }) => isEventBefore(command.event, actor, nextEvent));
+  world.divert(seed, (timed) => isThere(timed) && (line === 'recorded' || !isIntervention(timed.command, spec.options)));
+  for (const { actor } of slots) host.machine(actor)?.reseed(seed);
+  const later = (course.instants.at(-1) ?? world.now) + LONGER * spec.options.electionMicros;
+  const end = outcome.type === 'condition' ? run.until : outcome.type === 'checked' ? Math.max(run.until, later) : later;
+  while (next() <= end) {
+    const instant = playInstant(world, host);
+    const came = instant && watch.look(world, host, instant);
+    if (came !== undefined) return came;
+  }
+  if (end > world.now) world.advanceTo(simTime(end));
+  return watch.endsSo(world, host);
+}
+
+const isEventBefore = (event: number, actor: number, next: number): boolean => event >= eventId(actor, 0) && event < eventId(actor, next);
+
+/** What the run itself wrote into its trace after one instant and up to another (virtual µs). */
+export function recordsBetween(run: PlayedRun, after: number, to: number): { readonly world: World; readonly records: readonly Bytes[] } {
+  const records: Bytes[] = [];
+  const { world, host } = beginCourse(run, { listener: {} });
+  for (let next = world.nextInstantAt(); next !== undefined && next <= to; next = world.nextInstantAt()) {
+    playInstant(world, host);
+    if (world.played > after)
+      for (const block of world.core.trace.blocksAt(world.played)) forEachRecord(block, (record) => records.push(record));
+  }
+  return { world, records };
+}

@@ -1,0 +1,36 @@
+/** What the page gets of logs that are brought to it. */
+import { describe, expect, it } from 'vitest';
+
+import { answerLogs, type IncidentAnswer } from '#analysis/incident/answer.ts';
+import { lineKey } from '#analysis/incident/log/quote-lines.ts';
+import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
+import { utf8 } from '#base/bytes.ts';
+
+const NOTES = { name: 'notes.txt', bytes: utf8('Dear reader,\n') };
+const LEADER = '2024-05-06T07:08:09.000Z\tinfo\tetcdserver/raft.go:1\ta1 became leader at term 5';
+const LOG = {
+  name: 'a.log',
+  bytes: utf8(`something else\r\n${LEADER}\r\n2024-05-06T07:08:19.000Z\tinfo\tmvcc/index.go:1\tcompact tree index\r\n`),
+};
+
+function answer(given: readonly GivenLog[]): IncidentAnswer {
+  const steps = answerLogs(given, 2024);
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  return step.value;
+}
+
+describe('logs that are brought', () => {
+  it('give each event with the lines that say so', () => {
+    const told = answer([LOG]);
+    const ref = told.type === 'told' ? told.incident.events[0]?.lines[0] : undefined;
+    expect(ref).toEqual({ file: 0, line: 2 });
+    expect(told).toMatchObject({ type: 'told', passedOver: [], quotes: { [ref === undefined ? '' : lineKey(ref)]: LEADER } });
+  });
+
+  it('are read without the files beside them that are none', () => {
+    expect(answer([NOTES, LOG])).toMatchObject({ type: 'told', passedOver: ['notes.txt'], quotes: { '0:2': LEADER } });
+    expect(answer([NOTES])).toMatchObject({ type: 'error', file: 'notes.txt', problem: { type: 'no-log' } });
+    expect(answer([NOTES, { ...NOTES, name: 'b.txt' }])).toMatchObject({ type: 'error', file: 'b.txt' });
+  });
+});

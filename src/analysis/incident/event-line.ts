@@ -1,0 +1,14 @@
+/**
+ * An event as a line of text: `TIME leader etcd-1 term 3`. A question mark stands before what the logs only suggest.
+ */
+
+import type { IncidentEvent } from '#analysis/incident/incident.ts';
+import { timeText } from '#analysis/incident/log/time.ts';
+
+function detailOf({ term, alarm, state }: IncidentEvent): string {
+  if (term !== undefined) return ` term ${term}`;
+  return alarm === undefined ? '' : ` ${alarm} ${state ?? ''}`.trimEnd();
+}
+
+export const eventLine = (event: IncidentEvent): string =>
+  `${timeText(event.at)} ${event.isSuggested ? '? ' : ''}${event.what} ${event.member}${detailOf(event)}`;

@@ -1,0 +1,163 @@
+/** Who led when, and every attempt to. */
+
+import type { Election } from '#analysis/incident/incident.ts';
+import type { Sign } from '#analysis/incident/log/members.ts';
+import { firstFrom, LogRecord, within } from '#analysis/incident/record.ts';
+
+/** A leader and its term; Raft has one at most in each. */
+export interface Leadership {
+  readonly term: number;
+  readonly leader: string;
+  readonly at: number;
+  /** -Infinity: it led already when the logs begin. */
+  readonly from: number;
+  readonly signs: readonly Sign[];
+}
+
+/** The term that a member was in, from whatever it said last. */
+function* termsOf(own: readonly Sign[]): Generator<readonly [Sign, number]> {
+  let term = 0;
+  for (const sign of own) {
+    const { told } = sign;
+    if (told.type === 'higher-term') term = told.left;
+    else if (told.type === 'campaign') term = told.term;
+    yield [sign, term];
+    if (told.type === 'leader') term = told.term;
+  }
+}
+
+/**
+ * Starts after which terms are counted anew, as after a restore from a snapshot: a member names a leader that
+ * contradicts the one it knew before.
+ */
+function startsAnew(record: LogRecord): readonly number[] {
+  const starts: number[] = [];
+  const known = new Map<string, { readonly term: number; readonly leader: string; restarted?: number }>();
+  for (const { told, member, about, at } of record.signs) {
+    const last = known.get(member);
+    if (told.type === 'start' && last !== undefined) last.restarted = at;
+    if (told.type !== 'leader' && !(told.type === 'role' && told.role === 'leader')) continue;
+    const leader = told.type === 'leader' ? about : member;
+    // Nobody who starts leads on in the term that it had.
+    const isKept = told.term === last?.term && leader === last.leader && leader !== member;
+    if (last?.restarted !== undefined && told.term <= last.term && !isKept) {
+      starts.push(last.restarted);
+      known.clear();
+    }
+    known.set(member, { term: told.term, leader });
+  }
+  return starts;
+}
+
+/** One after another. */
+export function findLeaderships(record: LogRecord): readonly Leadership[] {
+  const begins = [-Infinity, ...startsAnew(record)];
+  if (begins.length === 1) return byTerms(record);
+  return begins.flatMap((from, index) => {
+    const signs = record.signs.slice(firstFrom(record.signs, from), firstFrom(record.signs, begins[index + 1] ?? Infinity));
+    const all = byTerms(new LogRecord(signs, record.speakers, record.electionTimeout));
+    return all.filter((leadership) => index === 0 || leadership.from !== -Infinity);
+  });
+}
+
+/** In order of their terms. */
+function byTerms(record: LogRecord): readonly Leadership[] {
+  const byTerm = new Map<number, Sign[]>();
+  const leaders = new Map<number, string>();
+  const note = (term: number, leader: string, sign: Sign): void => {
+    if (leaders.get(term) === undefined) leaders.set(term, leader);
+    byTerm.set(term, [...(byTerm.get(term) ?? []), sign]);
+  };
+  for (const sign of record.all('role')) if (sign.told.role === 'leader') note(sign.told.term, sign.member, sign);
+  for (const sign of record.all('leader')) note(sign.told.term, sign.about, sign);
+  const seen = new Set(byTerm.keys());
+  const first = record.signs[0]?.at ?? 0;
+  // Whoever lost a leader that no line made one had it since before the logs begin.
+  for (const member of record.speakers.members)
+    for (const [sign, term] of termsOf(record.own(member)))
+      if (sign.told.type === 'leader-lost' && term > 0 && !seen.has(term)) note(term, sign.about, sign);
+  return [...byTerm.entries()]
+    .toSorted(([a], [b]) => a - b)
+    .map(([term, unsorted]) => {
+      const signs = unsorted.toSorted((a, b) => a.at - b.at);
+      const isEarlier = !seen.has(term);
+      return {
+        term,
+        leader: leaders.get(term) ?? '',
+        at: isEarlier ? first : (signs[0]?.at ?? 0),
+        from: isEarlier ? -Infinity : (signs[0]?.from ?? 0),
+        signs,
+      };
+    });
+}
+
+/** The leader of the newest term at an instant. */
+export const leadershipAt = (leaderships: readonly Leadership[], at: number): Leadership | undefined =>
+  leaderships.findLast((leadership) => leadership.at <= at);
+
+interface Attempt {
+  readonly first: Sign;
+  readonly term: number;
+  readonly signs: Sign[];
+}
+
+function outcomeOf(record: LogRecord, { first, signs }: Attempt, to: number): Election['outcome'] {
+  if (signs.some(({ told }) => told.type === 'role' && told.role === 'leader')) return 'won';
+  const refusals = within(record.all('vote-refused'), first.at - 1, to).filter(({ about }) => about === first.member);
+  if (refusals.some(({ told }) => told.why === 'log')) return 'behind';
+  if (refusals.some(({ told }) => told.why === 'lease')) return 'leader';
+  if (refusals.length > 0) return 'taken';
+  return signs.some(({ told }) => told.type === 'vote-heard') ? 'unknown' : 'alone';
+}
+
+function* attemptsOf(record: LogRecord, member: string): Generator<Election> {
+  let open: Attempt | undefined;
+  const close = function* (to: Sign | undefined): Generator<Election> {
+    if (open === undefined) return;
+    const until = to?.at ?? open.signs.at(-1)?.at ?? open.first.at;
+    const { first, term, signs } = open;
+    yield {
+      member,
+      term,
+      from: first.at,
+      to: until,
+      tries: 1,
+      outcome: outcomeOf(record, open, until),
+      lines: [first, ...signs].slice(0, 6).map(({ ref }) => ref),
+    };
+    open = undefined;
+  };
+  for (const sign of record.own(member)) {
+    const { told } = sign;
+    if (told.type === 'campaign') {
+      yield* close(sign);
+      open = { first: sign, term: told.term + 1, signs: [] };
+    } else if (open !== undefined) {
+      open.signs.push(sign);
+      if (
+        told.type === 'leader' ||
+        told.type === 'boot' ||
+        told.type === 'start' ||
+        (told.type === 'role' && (told.role === 'leader' || told.role === 'follower'))
+      )
+        yield* close(sign);
+    }
+  }
+  yield* close(undefined);
+}
+
+/** All attempts in order of time; those of one member that ended alike, one after another, are one. */
+export function findElections(record: LogRecord): readonly Election[] {
+  const all: Election[] = [];
+  for (const member of record.speakers.members) {
+    let last: Election | undefined;
+    for (const one of attemptsOf(record, member)) {
+      if (last !== undefined && last.outcome === one.outcome && one.outcome !== 'won' && one.from - last.to <= 2 * record.electionTimeout) {
+        all.pop();
+        last = { ...last, term: one.term, to: one.to, tries: last.tries + 1 };
+      } else last = one;
+      all.push(last);
+    }
+  }
+  return all.toSorted((a, b) => a.from - b.from);
+}

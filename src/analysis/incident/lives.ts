@@ -1,0 +1,127 @@
+/** Starts, stops and kills: from what a process says itself, and from what the others saw of its connections. */
+
+import type { IncidentEvent } from '#analysis/incident/incident.ts';
+import type { Sign } from '#analysis/incident/log/members.ts';
+import { eventOf, findFrom, within, type LogRecord } from '#analysis/incident/record.ts';
+
+/** Milliseconds by which two machines may differ about one instant. */
+const NEAR = 500;
+/** Who is back so soon did not start anew: a connection broke. */
+const RECONNECT = 1000;
+
+/** A process as its own log has it. */
+interface Run {
+  /** Its first lines; undefined where the log begins later. */
+  readonly begin: readonly Sign[];
+  readonly signs: readonly Sign[];
+}
+
+const isBegin = ({ told }: Sign): boolean => told.type === 'boot' || told.type === 'start' || told.type === 'cluster';
+
+/** Cuts a member's own signs where a process begins. */
+function runsOf(own: readonly Sign[]): readonly Run[] {
+  const runs: { begin: Sign[]; signs: Sign[] }[] = [];
+  let last: { begin: Sign[]; signs: Sign[] } | undefined;
+  for (const sign of own) {
+    const hasStarted = last?.begin.some(({ told }) => told.type === 'start') ?? false;
+    const isNew = isBegin(sign) && ((last?.signs.length ?? 0) > 0 || (sign.told.type === 'boot' && hasStarted));
+    if (last === undefined || isNew) runs.push((last = { begin: [], signs: [] }));
+    if (isBegin(sign)) last.begin.push(sign);
+    else last.signs.push(sign);
+  }
+  return runs;
+}
+
+/**
+ * What others saw when a process ended: each connection to it tells whether it said goodbye, and there is no other one.
+ */
+function seenEnding(record: LogRecord, member: string, from: number, to: number): readonly Sign[] {
+  const seen = within(record.all('stream-lost'), from, to).filter(({ about, member: by }) => about === member && by !== member);
+  const first = seen.find(({ told, at }) => {
+    const isEnd = told.loss === 'broken' || told.loss === 'goodbye';
+    // A member that starts turns connections away until it knows its peers.
+    const isBack = within(record.all('stream-up'), at, Math.min(at + RECONNECT, to - NEAR)).some((up) => up.about === member && up.at > at);
+    return isEnd && !isBack && within(seen, at - NEAR, at + RECONNECT).some((other) => other.told.isGone);
+  });
+  return first === undefined ? [] : seen.filter(({ told, at }) => told.loss !== 'silent' && at >= first.at && at <= first.at + RECONNECT);
+}
+
+const isBroken = ({ told }: Sign): boolean => told.type === 'stream-lost' && told.loss === 'broken';
+
+/** When somebody had a new connection to the member. */
+const backAfter = (record: LogRecord, member: string, from: number): Sign | undefined =>
+  findFrom(record.all('stream-up'), from, ({ about, member: by, at }) => about === member && by !== member && at > from);
+
+/** Who is removed closes its connections too. */
+const isRemoved = (record: LogRecord, member: string, at: number): boolean =>
+  record.all('member-removed').some((sign) => sign.about === member && Math.abs(sign.at - at) < RECONNECT);
+
+/**
+ * The end of a process that did not tell it itself.
+ * @param last of its own lines
+ * @param next the first one of the process after it
+ */
+function unsaidEnd(record: LogRecord, member: string, last: Sign | undefined, next: Sign | undefined): readonly IncidentEvent[] {
+  const [from, to] = [(last?.at ?? -Infinity) - NEAR, (next?.at ?? Infinity) + NEAR];
+  const killed = within(record.own(member), from, to).filter(({ told }) => told.type === 'killed');
+  const seen = seenEnding(record, member, from, to);
+  const first = seen[0];
+  if (first !== undefined) {
+    const back = next === undefined ? backAfter(record, member, first.at) : undefined;
+    if ((back?.at ?? Infinity) < first.at + RECONNECT || isRemoved(record, member, first.at)) return [];
+    const what = killed.length > 0 || seen.some(isBroken) ? 'kill' : 'stop';
+    return [eventOf(what, member, [...seen, ...killed, ...(next === undefined ? [] : [next])], { isSuggested: false })];
+  }
+  if (killed.length > 0) return [eventOf('kill', member, killed)];
+  return last === undefined || next === undefined
+    ? []
+    : [eventOf('kill', member, [last, next], { at: (last.at + next.at) / 2, to: next.at })];
+}
+
+/** A member without a log: it went when its connections broke, and came back when there were new ones. */
+function seenByOthers(record: LogRecord, member: string): readonly IncidentEvent[] {
+  const events: IncidentEvent[] = [];
+  for (let from = -Infinity; ;) {
+    const seen = seenEnding(record, member, from, Infinity);
+    const first = seen[0];
+    if (first === undefined) return events;
+    const back = backAfter(record, member, first.at);
+    if ((back?.at ?? Infinity) > first.at + RECONNECT && !isRemoved(record, member, first.at)) {
+      events.push(eventOf(seen.some(isBroken) ? 'kill' : 'stop', member, seen, { isSuggested: true }));
+      if (back !== undefined) events.push(eventOf('start', member, [back], { isSuggested: true, from: first.at }));
+    }
+    if (back === undefined) return events;
+    from = back.at;
+  }
+}
+
+function livesOf(record: LogRecord, member: string): readonly IncidentEvent[] {
+  const runs = runsOf(record.own(member));
+  const events: IncidentEvent[] = [];
+  for (const [index, { begin, signs }] of runs.entries()) {
+    const [started, next] = [begin[0], runs[index + 1]?.begin[0]];
+    if (started !== undefined) {
+      if (index === 0) events.push(...unsaidEnd(record, member, undefined, started));
+      const isForced = begin.some(({ told }) => told.type === 'start' && told.isForced === true);
+      events.push(eventOf('start', member, begin, isForced ? { isForced } : {}));
+    }
+    const ending = signs.filter(({ told }) => told.type === 'ending');
+    const isCrash = ending.some(({ told }) => told.type === 'ending' && told.how === 'panic');
+    if (ending.length > 0) events.push(eventOf('stop', member, ending, isCrash ? { isCrash } : {}));
+    else events.push(...unsaidEnd(record, member, signs.findLast(({ told }) => told.type !== 'killed') ?? begin.at(-1), next));
+  }
+  return events;
+}
+
+export function findLives(record: LogRecord): readonly IncidentEvent[] {
+  return record.speakers.members.flatMap((member) => (record.hasLog(member) ? livesOf(record, member) : seenByOthers(record, member)));
+}
+
+const LIFE: ReadonlySet<IncidentEvent['what']> = new Set(['start', 'stop', 'kill', 'member-remove']);
+
+/** Whether a member's process is known not to run at an instant: it ended, or its log says that it had yet to start. */
+export function isDown(lives: readonly IncidentEvent[], member: string, at: number): boolean {
+  const isOwn = (event: IncidentEvent): boolean => event.member === member && LIFE.has(event.what);
+  const last = within(lives, -Infinity, at).findLast(isOwn);
+  return last === undefined ? lives.find(isOwn)?.what === 'start' : last.what !== 'start';
+}

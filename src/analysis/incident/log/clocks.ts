@@ -1,0 +1,152 @@
+/**
+ * Clocks of machines differ. Whoever hears a message heard it after it was sent, by whatever clock: a vote asked for
+ * and given bounds the difference from both sides, mostly to a few milliseconds. Clocks are moved as little as the
+ * messages demand.
+ */
+
+import type { Sign } from '#analysis/incident/log/members.ts';
+
+export interface ClockShift {
+  readonly member: string;
+  /** Milliseconds that were added to its times. */
+  readonly shift: number;
+  /** How far that may be off; undefined where no message ties this clock to another. */
+  readonly doubt: number | undefined;
+}
+
+/** How much later `b` is than `a` says: at least, at most. */
+interface Bounds {
+  least: number;
+  most: number;
+}
+
+/** A connection is noted by both ends within this time. */
+const TOGETHER = 1000;
+
+class Comparison {
+  private readonly bounds = new Map<string, Bounds>();
+
+  get(a: string, b: string): Bounds | undefined {
+    const found = this.bounds.get(`${a}\n${b}`);
+    if (found !== undefined) return found;
+    const other = this.bounds.get(`${b}\n${a}`);
+    return other === undefined ? undefined : { least: -other.most, most: -other.least };
+  }
+
+  /** `a` was before `b`, whatever their clocks say. */
+  order(a: Sign, b: Sign): void {
+    const [least, key] = [a.from - b.to, `${a.member}\n${b.member}`];
+    const back = this.bounds.get(`${b.member}\n${a.member}`);
+    if (back !== undefined) back.most = Math.min(back.most, -least);
+    else {
+      const known = this.bounds.get(key);
+      if (known === undefined) this.bounds.set(key, { least, most: Infinity });
+      else known.least = Math.max(known.least, least);
+    }
+  }
+
+  /** Both at about the same time: where messages leave the difference open. */
+  together(a: Sign, b: Sign): void {
+    const [least, most] = [a.from - b.to - TOGETHER, a.to - b.from + TOGETHER];
+    const known = this.get(a.member, b.member);
+    this.bounds.delete(`${b.member}\n${a.member}`);
+    this.bounds.set(`${a.member}\n${b.member}`, {
+      least: known === undefined || known.least === -Infinity ? least : known.least,
+      most: known === undefined || known.most === Infinity ? most : known.most,
+    });
+  }
+}
+
+/** What was sent, and by what it was heard, under a name that both ends know. */
+function messageOf({ told, member, about }: Sign): { readonly key: string; readonly isSent: boolean } | undefined {
+  switch (told.type) {
+    case 'vote-asked':
+      return { key: `ask ${member} ${about} ${told.term}`, isSent: true };
+    case 'vote-given':
+      return told.isPre ? undefined : { key: `ask ${about} ${member} ${told.term}`, isSent: false };
+    case 'vote-heard':
+      return told.isPre ? undefined : { key: `give ${about} ${member} ${told.term}`, isSent: false };
+    case 'role':
+      return told.role === 'leader' ? { key: `lead ${member} ${told.term}`, isSent: true } : undefined;
+    case 'leader':
+      return about === member ? undefined : { key: `lead ${about} ${told.term}`, isSent: false };
+    default:
+      return undefined;
+  }
+}
+
+/** After a restore from a snapshot terms come again: of a message that was sent twice nobody knows which was heard. */
+function sentOnce(signs: readonly Sign[]): ReadonlyMap<string, Sign | undefined> {
+  const sent = new Map<string, Sign | undefined>();
+  const note = (key: string, sign: Sign): void => {
+    if (!sent.has(key)) sent.set(key, sign);
+    else if (Math.abs(sign.at - (sent.get(key)?.at ?? sign.at)) > TOGETHER) sent.set(key, undefined);
+  };
+  for (const sign of signs) {
+    const message = messageOf(sign);
+    if (message?.isSent === true) note(message.key, sign);
+    // A vote is a message of its own.
+    if (sign.told.type === 'vote-given' && !sign.told.isPre) note(`give ${sign.member} ${sign.about} ${sign.told.term}`, sign);
+  }
+  return sent;
+}
+
+function compare(signs: readonly Sign[]): Comparison {
+  const comparison = new Comparison();
+  const sent = sentOnce(signs);
+  for (const sign of signs) {
+    const message = messageOf(sign);
+    const first = message === undefined || message.isSent ? undefined : sent.get(message.key);
+    if (first !== undefined && first.member !== sign.member) comparison.order(first, sign);
+  }
+  const joined = new Map<string, Sign>();
+  for (const sign of signs) if (sign.told.type === 'stream-up') joined.set(`${sign.member}\n${sign.about}`, sign);
+  for (const sign of joined.values()) {
+    const other = joined.get(`${sign.about}\n${sign.member}`);
+    if (other !== undefined) comparison.together(sign, other);
+  }
+  return comparison;
+}
+
+const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0;
+
+/** How the clocks of members with logs are to be moved. */
+export function compareClocks(signs: readonly Sign[]): readonly ClockShift[] {
+  const members = [...new Set(signs.map(({ member }) => member))];
+  const comparison = compare(signs);
+  const [first, ...rest] = members;
+  if (first === undefined) return [];
+  const known = new Map<string, ClockShift>([[first, { member: first, shift: 0, doubt: members.length === 1 ? undefined : 0 }]]);
+  const waiting = new Set(rest);
+  while (waiting.size > 0) {
+    const next = [...waiting]
+      .flatMap((member) => [...known.values()].map((from) => ({ member, from, bounds: comparison.get(from.member, member) })))
+      .toSorted((a, b) => width(a.bounds) - width(b.bounds))[0];
+    if (next === undefined) break;
+    const { member, from, bounds } = next;
+    waiting.delete(member);
+    known.set(member, bounds === undefined ? { member, shift: 0, doubt: undefined } : moved(member, from, bounds));
+  }
+  const middle = median([...known.values()].map(({ shift }) => shift));
+  return [...known.values()].map((one) => ({ ...one, shift: one.doubt === undefined ? one.shift : one.shift - middle }));
+}
+
+const width = (bounds: Bounds | undefined): number => (bounds === undefined ? Number.MAX_VALUE : bounds.most - bounds.least);
+
+function moved(member: string, from: ClockShift, { least, most }: Bounds): ClockShift {
+  // A clock that was set in between contradicts itself.
+  const shift = least > most ? (least + most) / 2 : Math.min(Math.max(-from.shift, least), most);
+  const doubt = Math.abs(most - least);
+  return { member, shift: from.shift + shift, doubt: Number.isFinite(doubt) ? (from.doubt ?? 0) + doubt : undefined };
+}
+
+/** All signs by one clock, in order. */
+export function byOneClock(signs: readonly Sign[], shifts: readonly ClockShift[]): readonly Sign[] {
+  const of = new Map(shifts.map(({ member, shift }) => [member, shift]));
+  return signs
+    .map((sign) => {
+      const shift = of.get(sign.member) ?? 0;
+      return shift === 0 ? sign : { ...sign, at: sign.at + shift, from: sign.from + shift, to: sign.to + shift };
+    })
+    .toSorted((a, b) => a.at - b.at);
+}

@@ -1,0 +1,136 @@
+/**
+ * One line of a log as people have it → what etcd said in it. In front there may be what a journal, kubectl, docker
+ * compose, grep or a collector adds; the line itself is zap's JSON or console form (3.4 to 3.6), 3.4's own (capnslog),
+ * or that of its Raft library. Either end may be cut off.
+ */
+
+import { unwrapped } from '#analysis/incident/log/wrapped-line.ts';
+
+export interface LogLine {
+  /** Who wrote it, as what stands in front says: a container, a pod, a machine. Empty where nothing does. */
+  readonly source: string;
+  /** The text that has the time. */
+  readonly time: string;
+  readonly message: string;
+  /** The text that has the fields: behind the message. */
+  readonly fields: string;
+  /** Who speaks: etcd, or systemd and the kernel about it. */
+  readonly speaker: 'etcd' | 'system';
+  /** Cut off within the message. */
+  readonly isCut: boolean;
+}
+
+const CAPNSLOG = /\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ [A-Z] \| [\w/.-]+: /;
+const RAFT = /raft\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d [A-Z]+: /;
+/** Tabs between the columns; pasted text has spaces, rsyslog writes #011. */
+const CONSOLE =
+  /\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d)?(?:\t|#011| +)(?:debug|info|warn|error|dpanic|panic|fatal)(?:\t|#011| +)(?:[\w.-]+(?:\t|#011| +))?\S+\.go:\d+(?:\t|#011| +)/i;
+const JOURNAL = /(?:^| )([\w.@/-]+)(?:\[\d+\])?: /;
+const CRASH = /(?:^|[\s|])((?:panic|fatal error): .*)/;
+
+/** Words in front of a line that say when or how, not who. */
+const NO_SOURCE = /^(?:\d[\dT:.,+Z/-]*|[A-Z][a-z]{2}|\||stdout|stderr|F|P|--)$/;
+
+/**
+ * The same of several words, in a journal: a month in any language, a weekday and a zone (`-o short-full`), seconds
+ * since the boot.
+ */
+const WHEN = /^ *(?:(?:\d+月|\p{L}+\.?) +\d\d? \d\d:\S+|[A-Z][a-z]{2} \d{4}-\S+ \d\d:\S+ \S+|\[ *\d+\.\d+\])/u;
+/** A machine without a name, as talosctl and pdsh write it. */
+const ADDRESS = /^\d{1,3}(?:\.\d{1,3}){3}:?$/;
+
+/** "[pod/etcd-1/etcd] TIME", "etcd-1  | ", "Dec 18 22:25:31 etcd-2 etcd[1204]:", "etcd-1.log:". */
+function sourceOf(prefix: string): string {
+  if (prefix === '') return '';
+  for (const word of prefix.replace(WHEN, '').split(/[\s,;"]+/)) {
+    if (word === '' || (NO_SOURCE.test(word) && !ADDRESS.test(word))) continue;
+    // With the number of the line, as `grep -n` has it: `etcd-1.log:16:`.
+    const name = word
+      .replace(/^\[?(?:pod\/)?/, '')
+      .replace(/(?<![\]:|])[\]:|]+$/, '')
+      .replace(/(\.\w+)[:-]\d+-?$/, '$1');
+    return name.split('/')[0] ?? '';
+  }
+  return '';
+}
+
+const etcd = (prefix: string, time: string, message: string, fields: string, isCut = false): LogLine => ({
+  source: sourceOf(prefix),
+  time,
+  message,
+  fields,
+  speaker: 'etcd',
+  isCut,
+});
+
+/** Where a text in quotes ends; -1 if it does not. */
+function quoteEnd(text: string, from: number): number {
+  for (let at = text.indexOf('"', from); at >= 0; at = text.indexOf('"', at + 1)) {
+    let slashes = 0;
+    while (text[at - 1 - slashes] === '\\') slashes++;
+    if (slashes % 2 === 0) return at;
+  }
+  return -1;
+}
+
+const MESSAGE = '"msg":"';
+
+function readJson(text: string, at: number): LogLine {
+  const from = at + MESSAGE.length;
+  const end = quoteEnd(text, from);
+  const brace = text.indexOf('{"');
+  const begin = brace >= 0 && brace < at ? brace : 0;
+  const message = end < 0 ? text.slice(from) : text.slice(from, end);
+  const before = text.slice(begin, at);
+  // Whoever writes the line anew may sort its fields by name: then the time comes after the message, and others before
+  // it.
+  const time = before.includes('"ts":') ? -1 : text.indexOf('"ts":', at);
+  if (time >= 0)
+    return etcd(text.slice(0, begin), `{"level":"${field(text, 'level') ?? ''}",${text.slice(time)}`, message, text.slice(begin));
+  return etcd(text.slice(0, begin), before, message, end < 0 ? '' : text.slice(end + 1), end < 0);
+}
+
+/** The journal of a member of 3.4 has its bare messages; systemd and the kernel speak of it there too. */
+function readJournal(text: string): LogLine | undefined {
+  const found = JOURNAL.exec(text);
+  if (found === null || !/^ *(?:(?:[A-Z][a-z]{2}|\d+月) +\d|\d{4}-\d\d-\d\d[T ])/.test(text)) return undefined;
+  const [program = '', rest] = [found[1], text.slice(found.index + found[0].length)];
+  const prefix = text.slice(0, found.index + 1);
+  if (program.startsWith('etcd')) return etcd(prefix, prefix, rest, rest);
+  const isAbout = (program === 'systemd' && /^etcd[\w.@-]*: /.test(rest)) || (program === 'kernel' && rest.includes('(etcd)'));
+  return isAbout ? { ...etcd(prefix, prefix, rest, rest), speaker: 'system' } : undefined;
+}
+
+/** What a line says; nothing where it is no line of etcd's log. */
+export function readLine(text: string): LogLine | undefined {
+  const json = text.indexOf(MESSAGE);
+  if (json >= 0) return readJson(text, json);
+  const inner = unwrapped(text);
+  if (inner !== text) return readLine(inner);
+  const found = CAPNSLOG.exec(text) ?? RAFT.exec(text);
+  if (found !== null) {
+    const rest = text.slice(found.index + found[0].length);
+    return etcd(text.slice(0, found.index), found[0], rest, rest);
+  }
+  const console = CONSOLE.exec(text);
+  if (console !== null) {
+    const rest = text.slice(console.index + console[0].length);
+    const fields = /(?:\t|#011|(?<! ) +)\{"/.exec(rest);
+    const end = fields?.index ?? rest.length;
+    return etcd(text.slice(0, console.index), console[0], rest.slice(0, end).trimEnd(), rest.slice(end));
+  }
+  const crash = CRASH.exec(text);
+  if (crash !== null) return etcd(text.slice(0, crash.index), '', crash[1] ?? '', '');
+  return readJournal(text);
+}
+
+/** A field of a line, as text: `"took":"2.5s"`, in the console form `"took": "2.5s"`. */
+export function field(fields: string, name: string): string | undefined {
+  const key = `"${name}":`;
+  const at = fields.indexOf(key);
+  if (at < 0) return undefined;
+  const from = fields[at + key.length] === ' ' ? at + key.length + 1 : at + key.length;
+  if (fields[from] !== '"') return /^[\w.+-]+/.exec(fields.slice(from, from + 40))?.[0];
+  const end = quoteEnd(fields, from + 1);
+  return end < 0 ? undefined : fields.slice(from + 1, end);
+}

@@ -1,0 +1,44 @@
+/**
+ * The lines that events rest on, as they stand in the files: fetched once it is known which, since a day of logs is too
+ * much to keep.
+ */
+
+import { readPieces } from '#base/files/pieces.ts';
+import { LOG_BYTES_MAX } from '#base/files/problem.ts';
+import type { Incident } from '#analysis/incident/incident.ts';
+import type { GivenLog, ReadingProgress } from '#analysis/incident/log/read-logs.ts';
+import type { LineRef } from '#analysis/incident/log/members.ts';
+
+/** Characters of a line that are kept. */
+const LINE_MAX = 2000;
+
+/** Lines by {@link lineKey}. */
+export type Quotes = Readonly<Record<string, string>>;
+
+export const lineKey = ({ file, line }: LineRef): string => `${file}:${line}`;
+
+/** Fetches the lines that an incident names. */
+export function* quoteLines(given: readonly GivenLog[], { events, elections, successions }: Incident): Generator<ReadingProgress, Quotes> {
+  const quotes: Record<string, string> = {};
+  const refs = [...events, ...elections, ...successions].flatMap(({ lines }) => lines);
+  for (const [file, { bytes }] of given.entries()) {
+    const wanted = [...new Set(refs.filter((ref) => ref.file === file).map(({ line }) => line))].toSorted((a, b) => a - b);
+    let [next, line, characters] = [0, 0, 0];
+    for (const text of readPieces(bytes, LOG_BYTES_MAX)) {
+      for (let at = 0; at < text.length && next < wanted.length;) {
+        const found = text.indexOf('\n', at);
+        const end = found < 0 ? text.length : found;
+        line++;
+        if (line === wanted[next]) {
+          quotes[lineKey({ file, line })] = text.slice(at, Math.min(end, at + LINE_MAX));
+          next++;
+        }
+        at = end + 1;
+      }
+      if (next === wanted.length) break;
+      characters += text.length;
+      yield { file, characters };
+    }
+  }
+  return quotes;
+}

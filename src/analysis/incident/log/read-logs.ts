@@ -1,0 +1,271 @@
+/** Files of logs → what their lines tell, in steps, so that a page can show how far it is and stop. */
+
+import { whatIs, type OtherKind } from '#base/files/kind.ts';
+import { readPieces } from '#base/files/pieces.ts';
+import { LOG_BYTES_MAX, type FileProblem } from '#base/files/problem.ts';
+import { readLine, type LogLine } from '#analysis/incident/log/log-line.ts';
+import { readSign, type Told } from '#analysis/incident/log/sign.ts';
+import { Joiner } from '#analysis/incident/log/wrapped-line.ts';
+import { inYear, NO_YEAR, readStamp, yearOf, type Stamp } from '#analysis/incident/log/time.ts';
+import { utf8, type Bytes } from '#base/bytes.ts';
+
+export interface GivenLog {
+  readonly name: string;
+  readonly bytes: Bytes;
+}
+
+/** `at` is the time that the line has; it happened between `from` and `to`. All by the clock of whoever wrote it. */
+export interface RawSign {
+  readonly told: Told;
+  readonly id: string | undefined;
+  readonly name: string | undefined;
+  /** From 1. */
+  readonly line: number;
+  from: number;
+  to: number;
+}
+
+/** Lines of one source in order of time. */
+export interface LogPart {
+  readonly file: number;
+  readonly source: string;
+  readonly signs: RawSign[];
+}
+
+export interface FileCount {
+  readonly name: string;
+  readonly lines: number;
+  /** Lines that are none of etcd's log. */
+  readonly skipped: number;
+}
+
+/** A file that is no log of etcd; `kind` says what it looks like. */
+export type LogProblem = FileProblem | { readonly type: 'no-log'; readonly kind: OtherKind | undefined };
+
+export type ReadLogs =
+  | { readonly type: 'ok'; readonly files: readonly FileCount[]; readonly parts: readonly LogPart[] }
+  | { readonly type: 'error'; readonly file: string; readonly problem: LogProblem };
+
+/** How much of the text of which file has been read. */
+export interface ReadingProgress {
+  readonly file: number;
+  readonly characters: number;
+}
+
+/** Milliseconds. A clock that goes back further than this belongs to another log, put behind the first one. */
+const BACK = 1000;
+/** Lines of a start follow each other; who was killed had been quiet before it. */
+const QUIET = 200;
+
+/** Packages of etcd that log: they tell its lines from those of others that log with zap too. */
+const CALLER =
+  /"caller\\?": ?\\?"(?:etcdmain|embed|etcdserver|rafthttp|membership|mvcc|wal|snap|auth|lease|v3rpc|fileutil|traceutil|backend|flags|zapgrpc|schema|raft@[^/]*|version)\/| [A-Z] \| (?:etcdmain|embed|etcdserver|rafthttp|mvcc|wal)[:/]/;
+
+class Source {
+  readonly parts: LogPart[] = [];
+  /** How often a line was later than the one before it, less how often it was earlier. */
+  forward = 0;
+  private part: LogPart;
+  private last: number | undefined;
+  /** The number of the last line with a time. */
+  private line = 0;
+  /** When the source had been quiet for a moment: its last line before, its first one after. */
+  private quiet: readonly [number, number] | undefined;
+  private stamp: Stamp = { at: 0, open: 0 };
+  private year: number | undefined;
+
+  constructor(
+    private readonly file: number,
+    private readonly name: string,
+  ) {
+    this.part = this.begin();
+  }
+
+  private begin(): LogPart {
+    const part: LogPart = { file: this.file, source: this.name, signs: [] };
+    this.parts.push(part);
+    return part;
+  }
+
+  take(line: LogLine, number: number): void {
+    const stamp = this.dated(readStamp(line.time));
+    if (stamp !== undefined) this.goOn(stamp, number);
+    const reading = readSign(line);
+    if (reading === undefined || (this.last === undefined && stamp === undefined)) return;
+    const { told, id, name } = reading;
+    if (told.type === 'boot')
+      this.note(this.quiet !== undefined && this.stamp.at - this.quiet[1] < BACK ? this.quiet[0] : undefined, number);
+    this.part.signs.push({ told, id, name, line: number, from: this.stamp.at, to: this.stamp.at + this.stamp.open });
+  }
+
+  /** A journal without years has lines of Raft's own that name it. */
+  private dated(stamp: Stamp | undefined): Stamp | undefined {
+    if (stamp === undefined) return undefined;
+    const year = yearOf(stamp.at);
+    if (year === NO_YEAR) return this.year === undefined ? stamp : { ...stamp, at: inYear(stamp.at, this.year) };
+    if (this.year === undefined && this.last !== undefined) {
+      this.last = inYear(this.last, year);
+      this.stamp = { ...this.stamp, at: inYear(this.stamp.at, year) };
+    }
+    this.year = year;
+    return stamp;
+  }
+
+  private note(at: number | undefined, line: number): void {
+    if (at !== undefined) this.part.signs.push({ told: { type: 'line' }, id: undefined, name: undefined, line, from: at, to: at });
+  }
+
+  private goOn(stamp: Stamp, line: number): void {
+    const { last } = this;
+    // Whole seconds leave open when in that second it was.
+    const spoken = this.stamp.at + this.stamp.open;
+    if (last !== undefined) this.forward += Number(stamp.at >= spoken) - Number(stamp.at + stamp.open <= this.stamp.at);
+    this.stamp = stamp;
+    if (last !== undefined && stamp.at + stamp.open < last - BACK) {
+      this.note(last, this.line);
+      this.part = this.begin();
+      this.quiet = undefined;
+    } else if (last !== undefined && stamp.at > Math.max(last, spoken) + QUIET) this.quiet = [last, stamp.at];
+    this.last = stamp.open < BACK || last === undefined ? stamp.at : Math.max(last, stamp.at);
+    this.line = line;
+  }
+
+  end(): void {
+    this.note(this.last, this.line);
+  }
+}
+
+/** Whole seconds are narrowed down by the lines around them, which are in order. */
+function narrow(part: LogPart): void {
+  let least = -Infinity;
+  for (const sign of part.signs) {
+    if (sign.told.type === 'line') continue;
+    if (least < sign.to) sign.from = Math.max(sign.from, least);
+    least = Math.max(least, sign.from);
+  }
+  let most = Infinity;
+  for (const sign of part.signs.toReversed()) {
+    if (sign.told.type === 'line') continue;
+    if (most > sign.from) sign.to = Math.min(sign.to, most);
+    most = Math.min(most, sign.to);
+  }
+}
+
+/** Times without a year get the one of the other lines. @param year where no line has one */
+function giveYears(parts: readonly LogPart[], withoutYear: ReadonlySet<LogPart>, year: number): void {
+  const dated = parts.flatMap((part) => part.signs).find(({ from }) => yearOf(from) > NO_YEAR);
+  const found = dated === undefined ? year : yearOf(dated.from);
+  for (const part of withoutYear)
+    for (const sign of part.signs)
+      if (yearOf(sign.from) === NO_YEAR) {
+        sign.from = inYear(sign.from, found);
+        sign.to = inYear(sign.to, found);
+      }
+}
+
+interface OneFile {
+  readonly count: FileCount;
+  readonly parts: readonly LogPart[];
+}
+
+/** Puts the lines of one file with those who wrote them. */
+class Sources {
+  private readonly byName = new Map<string, Source>();
+
+  constructor(private readonly file: number) {}
+
+  take(line: LogLine, number: number): void {
+    let source = this.byName.get(line.source);
+    if (source === undefined) this.byName.set(line.source, (source = new Source(this.file, line.source)));
+    source.take(line, number);
+  }
+
+  /** As `journalctl -r` and the exports of collectors have it. */
+  get isNewestFirst(): boolean {
+    return [...this.byName.values()].reduce((sum, { forward }) => sum + forward, 0) < 0;
+  }
+
+  end(): readonly LogPart[] {
+    for (const source of this.byName.values()) source.end();
+    return [...this.byName.values()].flatMap(({ parts }) => parts);
+  }
+}
+
+/** Gives each of etcd's lines to `take`, from the top of the file. */
+function* eachLine(
+  given: GivenLog,
+  file: number,
+  take: (line: LogLine, number: number) => void,
+): Generator<ReadingProgress, FileCount | LogProblem> {
+  const joiner = new Joiner();
+  const pieces = readPieces(given.bytes, LOG_BYTES_MAX);
+  let [lines, skipped, characters, own, head] = [0, 0, 0, 0, ''];
+  for (let next = pieces.next(); ; next = pieces.next()) {
+    if (next.done === true) {
+      if (next.value !== undefined) return next.value;
+      break;
+    }
+    // Text that is copied from a web page may have spaces that do not break.
+    const text = next.value.replaceAll('\u00a0', ' ');
+    if (head === '') head = text.slice(0, 64 * 1024);
+    for (let at = 0; at < text.length;) {
+      const end = text.indexOf('\n', at);
+      const raw = text.slice(at, end < 0 ? text.length : end);
+      at += raw.length + 1;
+      lines++;
+      const one = joiner.take(raw.trimEnd());
+      if (one === undefined) continue;
+      const line = readLine(one);
+      // The last line of a selection may have lost its end, and with it digits of a term.
+      if (line === undefined || (end < 0 && !one.endsWith('}'))) {
+        skipped++;
+        continue;
+      }
+      if (own === 0 && isEtcds(line, one)) own = 1;
+      take(line, lines - joiner.behind);
+    }
+    characters += text.length;
+    yield { file, characters };
+  }
+  if (head.trim() === '') return { type: 'empty' };
+  return own === 0 ? { type: 'no-log', kind: kindOf(head) } : { name: given.name, lines, skipped };
+}
+
+/** Every program in Go crashes with the same words. */
+function isEtcds(line: LogLine, text: string): boolean {
+  const told = readSign(line)?.told;
+  return CALLER.test(text) || (told !== undefined && !(told.type === 'ending' && told.how === 'panic'));
+}
+
+function* readFile(given: GivenLog, file: number): Generator<ReadingProgress, OneFile | LogProblem> {
+  const sources = new Sources(file);
+  const count = yield* eachLine(given, file, (line, number) => sources.take(line, number));
+  if ('type' in count) return count;
+  if (!sources.isNewestFirst) return { count, parts: sources.end() };
+  const lines: (readonly [LogLine, number])[] = [];
+  yield* eachLine(given, file, (line, number) => lines.push([line, number]));
+  const turned = new Sources(file);
+  for (const [line, number] of lines.toReversed()) turned.take(line, number);
+  return { count, parts: turned.end() };
+}
+
+function kindOf(head: string): OtherKind | undefined {
+  const given = whatIs(utf8(head));
+  return given.type === 'other' && given.kind !== 'member-log' ? given.kind : undefined;
+}
+
+/** Reads all files. @param year of times that have none, where no other line names one */
+export function* readLogs(given: readonly GivenLog[], year: number): Generator<ReadingProgress, ReadLogs> {
+  const files: FileCount[] = [];
+  const parts: LogPart[] = [];
+  for (const [file, one] of given.entries()) {
+    const read = yield* readFile(one, file);
+    if ('type' in read) return { type: 'error', file: one.name, problem: read };
+    files.push(read.count);
+    for (const part of read.parts) parts.push(part);
+  }
+  const told = parts.filter(({ signs }) => signs.length > 0);
+  giveYears(told, new Set(told.filter(({ signs }) => signs.some(({ from }) => yearOf(from) === NO_YEAR))), year);
+  for (const part of told) narrow(part);
+  return { type: 'ok', files, parts: told };
+}

@@ -1,0 +1,104 @@
+/**
+ * Times as logs write them. All are milliseconds after 1970 in UTC; a text without a zone is taken for UTC, and what is
+ * wrong with that shows as a clock that is off.
+ */
+
+import { civilDate, civilDays } from '#base/calendar.ts';
+
+export interface Stamp {
+  readonly at: number;
+  /** How much later it may have been: a text that ends with whole seconds leaves a second open. */
+  readonly open: number;
+}
+
+const DAY = 86_400_000;
+
+/**
+ * Syslog names no year: its times are in this one, in which there was no etcd, until the year is known. A leap year has
+ * every date.
+ */
+export const NO_YEAR = 2000;
+
+const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
+
+const ISO = /(\d{2,4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d+))? ?(Z|[+-]\d\d:?\d\d)?/;
+const SYSLOG = /\b([A-Z][a-z]{2}|\d\d?月) +(\d{1,2}) (\d\d):(\d\d):(\d\d)(?:\.(\d+))?/;
+/** Seconds after 1970, as zap writes them when nobody tells it otherwise. */
+const EPOCH = /"ts":(\d{9,11}(?:\.\d+)?)/;
+
+const clock = (hour = '0', minute = '0', second = '0'): number => ((Number(hour) * 60 + Number(minute)) * 60 + Number(second)) * 1000;
+
+function fraction(digits: string | undefined): { readonly at: number; readonly open: number } {
+  if (digits === undefined) return { at: 0, open: 1000 };
+  return { at: Number(`0.${digits}`) * 1000, open: 1000 / 10 ** digits.length };
+}
+
+function zoneOf(text: string | undefined): number {
+  if (text === undefined || text === 'Z') return 0;
+  const minutes = Number(text.slice(1, 3)) * 60 + Number(text.slice(-2));
+  return (text.startsWith('-') ? -minutes : minutes) * 60_000;
+}
+
+/** Most lines of a log are of the day of the line before. */
+let known = { text: '', at: 0 };
+
+function dayOf(year: string, month: string, day: string): number {
+  const text = `${year}-${month}-${day}`;
+  // The first letters of a line may be cut off: "26-12-18T22:25:31".
+  if (known.text !== text)
+    known = {
+      text,
+      at: DAY * civilDays({ year: Number(year.length === 4 ? year : `20${year.slice(-2)}`), month: Number(month), day: Number(day) }),
+    };
+  return known.at;
+}
+
+/** The first time that stands in a text. */
+export function readStamp(text: string): Stamp | undefined {
+  const iso = ISO.exec(text);
+  if (iso !== null) {
+    const [, year = '', month = '', day = '', hour, minute, second, digits, zone] = iso;
+    const part = fraction(digits);
+    return { at: dayOf(year, month, day) + clock(hour, minute, second) + part.at - zoneOf(zone), open: part.open };
+  }
+  const syslog = SYSLOG.exec(text);
+  if (syslog !== null) {
+    const name = syslog[1] ?? '';
+    const month = name.endsWith('月') ? Number(name.slice(0, -1)) : MONTHS.indexOf(name) / 3 + 1;
+    const part = fraction(syslog[6]);
+    const day = DAY * civilDays({ year: NO_YEAR, month, day: Number(syslog[2]) });
+    return Number.isInteger(month) && month > 0
+      ? { at: day + clock(syslog[3], syslog[4], syslog[5]) + part.at, open: part.open }
+      : undefined;
+  }
+  const epoch = EPOCH.exec(text);
+  return epoch === null ? undefined : { at: Number(epoch[1]) * 1000, open: 0.001 };
+}
+
+/** A time that had no year, in the year that others name. */
+export function inYear(at: number, year: number): number {
+  const days = Math.floor(at / DAY);
+  return at + DAY * (civilDays({ ...civilDate(days), year }) - days);
+}
+
+export const yearOf = (at: number): number => civilDate(Math.floor(at / DAY)).year;
+
+const two = (value: number, digits = 2): string => String(value).padStart(digits, '0');
+
+/** ISO 8601 in UTC with milliseconds. */
+export function timeText(at: number): string {
+  const whole = Math.round(at);
+  const { year, month, day } = civilDate(Math.floor(whole / DAY));
+  const rest = whole - Math.floor(whole / DAY) * DAY;
+  const time = `${two(Math.floor(rest / 3_600_000))}:${two(Math.floor(rest / 60_000) % 60)}:${two(Math.floor(rest / 1000) % 60)}.${two(rest % 1000, 3)}`;
+  return `${two(year, 4)}-${two(month)}-${two(day)}T${time}Z`;
+}
+
+const UNITS: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1, µs: 0.001, μs: 0.001, us: 0.001, ns: 0.000_001 };
+
+/** A span of time as Go writes it (`1m2.5s`), in milliseconds. */
+export function goMillis(text: string): number {
+  let sum = 0;
+  for (const [, value, unit] of text.matchAll(/(?<![\d.])([\d.]+)(h|ms|m|s|µs|μs|us|ns)/g)) sum += Number(value) * (UNITS[unit ?? ''] ?? 0);
+  return sum;
+}

@@ -1,0 +1,104 @@
+/**
+ * Lines that a collector keeps as a text within JSON, with what it knows of them beside it: `journalctl -o json`,
+ * docker's own files, Fluent Bit, Filebeat, Promtail. They are written as the journal and docker print them, so that
+ * there is one way to read them.
+ */
+
+import { isRecord } from '#base/plain.ts';
+import { plainText } from '#base/files/text.ts';
+import { timeText } from '#analysis/incident/log/time.ts';
+import { fromUtf8 } from '#base/bytes.ts';
+
+type Entry = Readonly<Record<string, unknown>>;
+
+/** Where each has the line, its time, and who wrote it; the first that is there counts. */
+const TEXTS = ['MESSAGE', 'log', 'message', 'line'] as const;
+const TIMES = ['time', '@timestamp', 'timestamp'] as const;
+const WRITERS = ['CONTAINER_NAME', '_HOSTNAME', 'kubernetes.pod_name', 'kubernetes.pod.name', 'container_name', 'container.name'] as const;
+
+function textAt(entry: Entry, path: string): string | undefined {
+  let value: unknown = entry;
+  for (const name of path.split('.')) value = isRecord(value) ? value[name] : undefined;
+  return typeof value === 'string' ? value : undefined;
+}
+
+const first = (entry: Entry, paths: readonly string[]): string | undefined => {
+  for (const path of paths) {
+    const text = textAt(entry, path);
+    if (text !== undefined) return text;
+  }
+  return undefined;
+};
+
+/** The journal has a line with colours as its bytes. */
+function lineOf(entry: Entry): string | undefined {
+  const { MESSAGE: bytes } = entry;
+  if (!Array.isArray(bytes)) return first(entry, TEXTS);
+  return plainText(fromUtf8(Uint8Array.from(bytes.filter((byte) => typeof byte === 'number'))));
+}
+
+/** The journal counts microseconds since 1970. */
+function timeOf(entry: Entry): string {
+  const micros = textAt(entry, '__REALTIME_TIMESTAMP') ?? '';
+  if (!/^\d{15,17}$/.test(micros)) return first(entry, TIMES) ?? '';
+  return timeText(Number(micros) / 1000);
+}
+
+/**
+ * A cell of a table as CSV, which doubles the quotes of a line. What stands in the columns before it says when and who.
+ */
+function cellOf(text: string): string | undefined {
+  const object = text.indexOf('"{""');
+  const begin = object >= 0 || !text.endsWith('"') ? object : (/^[^"]*[,;](?=")/.exec(text)?.[0].length ?? -1);
+  if (begin < 0) return undefined;
+  const end = object < 0 ? text.length - 1 : text.lastIndexOf('}"') + 1;
+  const line = text.slice(begin + 1, end > begin ? end : undefined).replaceAll('""', '"');
+  return `${text.slice(0, begin).replaceAll(/[",;]/g, ' ')}${line}`;
+}
+
+/** Puts lines together that are one object, as `jq` writes it. */
+export class Joiner {
+  private open: string[] = [];
+  /** So many lines before the last one stands the message of what was put together. */
+  behind = 0;
+
+  /** The whole, once it has come; undefined before. */
+  take(text: string): string | undefined {
+    this.behind = 0;
+    const isInside = this.open.length > 0 && /^(?:\s|\}$)/.test(text);
+    if (!isInside && text !== '{') {
+      this.open = [];
+      return text;
+    }
+    if (!isInside) this.open = [];
+    this.open.push(text);
+    if (text !== '}') return undefined;
+    const message = this.open.findIndex((line) => /^\s*"msg":/.test(line));
+    this.behind = message < 0 ? 0 : this.open.length - 1 - message;
+    const whole = this.open.join('');
+    this.open = [];
+    return whole;
+  }
+}
+
+/** The line as it would be printed; the text itself where it is no such one. */
+export function unwrapped(text: string): string {
+  const cell = cellOf(text);
+  if (cell !== undefined) return cell;
+  if (!text.startsWith('{') || text.includes('"msg":"')) return text;
+  let entry: unknown;
+  try {
+    entry = JSON.parse(text);
+    // etcd's own line, reformatted with spaces between its parts.
+    if (isRecord(entry) && textAt(entry, 'msg') !== undefined) return JSON.stringify(entry);
+  } catch {
+    // Not JSON, or nested too deeply for `JSON.stringify`.
+    return text;
+  }
+  if (!isRecord(entry)) return text;
+  const line = lineOf(entry);
+  if (line === undefined) return text;
+  const program = textAt(entry, 'SYSLOG_IDENTIFIER') ?? textAt(entry, '_COMM');
+  const front = [timeOf(entry), first(entry, WRITERS) ?? '', program === undefined ? '' : `${program}[${textAt(entry, '_PID') ?? 0}]:`];
+  return [...front.filter((word) => word !== ''), line.trimEnd()].join(' ');
+}

@@ -1,0 +1,32 @@
+/** What remains in doubt after all logs were read, and elections that were lost, in the sentences of a language. */
+
+import type { Election, Incident, IncidentEvent } from '#analysis/incident/incident.ts';
+import type { englishIncident } from '#analysis/incident/messages/en.ts';
+
+type Words = typeof englishIncident;
+
+/** Milliseconds that no reader of a log minds. */
+const CLOCKS_AGREE = 50;
+
+export const electionText = (election: Election, words: Words): string =>
+  words.election(election, ((election.to - election.from) / 1000).toFixed(1));
+
+/** @param told an event that only one log tells */
+export function doubtsOf(
+  { clocks, files, lanes, events }: Incident,
+  words: Words,
+  told: (event: IncidentEvent) => string,
+): readonly string[] {
+  const off = clocks.flatMap(({ member, shift, doubt }) => {
+    if (doubt === undefined) return clocks.length > 1 ? [words.clockUnknown(member)] : [];
+    return Math.abs(shift) > CLOCKS_AGREE ? [words.clock(member, shift.toFixed(0), Math.ceil(doubt).toFixed(0))] : [];
+  });
+  const isOneLog = lanes.filter(({ hasLog }) => hasLog).length < 2;
+  // Who starts or ends tells it alone, most of the time.
+  const alone = events.filter(({ toldBy, member, what }) => !isOneLog && toldBy.length === 1 && toldBy[0] !== member && what !== 'leader');
+  return [
+    ...off,
+    ...alone.map((event) => words.oneSided(told(event), event.toldBy[0] ?? '')),
+    ...files.flatMap(({ name, lines, skipped }) => (skipped > 0 ? [words.skipped(skipped, lines, name)] : [])),
+  ];
+}

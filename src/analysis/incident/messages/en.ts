@@ -1,0 +1,188 @@
+/** An incident told from logs, in English: why leaders changed, and what etcd's documentation advises. */
+
+import type { ElectionCause, Election, IncidentEvent, RoleSpan } from '#analysis/incident/incident.ts';
+import type { NoScenario, ScenarioNotes } from '#analysis/incident/scenario.ts';
+
+const outcomes: Readonly<Record<Election['outcome'], string>> = {
+  won: 'and was elected',
+  behind: 'and was refused: its log lacks entries that the others have',
+  leader: 'and was refused: the others were still hearing from a leader',
+  taken: 'and was refused: the others had given their votes to another member',
+  alone: 'and nobody answered',
+  unknown: 'and did not get a majority',
+};
+
+function cause(why: ElectionCause): string {
+  switch (why.type) {
+    case 'first':
+      return 'The cluster had just started and had no leader yet.';
+    case 'anew':
+      return 'Members started with data restored from a snapshot, or with none → they are a new cluster → terms are counted from the beginning.';
+    case 'forced':
+      return `${why.by} was started with \`--force-new-cluster\` → it dropped all other members → it elected itself.`;
+    case 'killed':
+      return `${why.leader}’s process ended without logging a shutdown → its heartbeats stopped → an election timeout passed → a new election.`;
+    case 'stopped':
+      return why.isHandedOver
+        ? `${why.leader} was told to stop → it handed over leadership before exiting, so nobody had to wait for a timeout.`
+        : `${why.leader} stopped → its heartbeats stopped → a new election.`;
+    case 'crashed':
+      return `${why.leader} exited with an error → its heartbeats stopped → a new election.`;
+    case 'removed':
+      return `${why.leader} was removed from the cluster while it led → the rest elected another leader after an election timeout.`;
+    case 'cut':
+      return `The network cut ${why.leader} off from the majority → no heartbeat arrived → the majority elected another leader, and ${why.leader} stepped down or found out later.`;
+    case 'frozen':
+      return `${why.leader}’s process stalled → it sent no heartbeats → the others elected another leader while it still believed that it led.`;
+    case 'slow-disk':
+      return `${why.leader}’s disk was slow → its loop waited for the disk and sent heartbeats late → the others elected another leader.`;
+    case 'no-majority':
+      return `No majority answered ${why.leader} → it stepped down → nobody led until enough members were back.`;
+    case 'handed-over':
+      return `${why.leader} handed over leadership, as it does for \`etcdctl move-leader\`.`;
+    case 'disturbed':
+      return `${why.by} was isolated and asked for votes in ever higher terms → when it came back, ${why.leader} heard of a higher term and stepped down → a new election.`;
+    case 'silent':
+      return `${why.leader}’s heartbeats did not arrive in time; the logs do not say why.`;
+  }
+}
+
+const advice: Readonly<Record<ElectionCause['type'], string | undefined>> = {
+  first: undefined,
+  anew: 'Writes after the snapshot are gone, and revisions may have gone back. Restart the clients that watch or cache keys.',
+  forced:
+    'Writes that had not reached this member are lost. Remove the flag before the next start, and add the others one at a time, with empty data directories.',
+  killed:
+    'Find out what ended it: the journal or the container’s last state shows whether it ran out of memory, failed a probe or crashed. With an odd number of members, one on each machine, the loss of one costs a second or two of writes.',
+  stopped: 'Nothing is wrong. For maintenance, stop one member at a time and wait until it is healthy again; stop the leader last.',
+  crashed:
+    'Its last lines name the error. If the disk is full, free space and start it again. If its data is damaged, remove the member and add it again.',
+  removed: 'Transfer leadership to another member before you remove the leader: `etcdctl move-leader`.',
+  cut: 'Measure the round-trip time and packet loss between the members. The heartbeat interval should be about the round-trip time, and the election timeout at least ten times as long.',
+  frozen: 'Look for a paused virtual machine, a frozen container, swapping or CPU starvation. Reserve CPU time for etcd.',
+  'slow-disk':
+    'Give etcd a disk of its own, ideally an SSD, and a higher I/O priority. 99% of write-ahead log syncs should take less than 10 ms (`etcd_disk_wal_fsync_duration_seconds`). A longer election timeout hides the delay but does not fix it.',
+  'no-majority':
+    'Take down one member at a time, and put members on machines that do not fail together. Three members can tolerate losing one; five can tolerate losing two.',
+  'handed-over': undefined,
+  disturbed: 'Pre-votes prevent this: `--pre-vote`, on by default since 3.5.',
+  silent:
+    'Compare the disk and network metrics for that minute: `etcd_disk_wal_fsync_duration_seconds` and `etcd_network_peer_round_trip_time_seconds`.',
+};
+
+/** What happened, in a sentence. */
+function event({ what, member, term, alarm, state, isLearner, isCrash, isForced }: IncidentEvent): string {
+  switch (what) {
+    case 'leader':
+      return `${member} leads in term ${term}.`;
+    case 'start':
+      return `${member}’s process starts${isForced === true ? ' with --force-new-cluster, as the only member' : ''}.`;
+    case 'kill':
+      return `${member}’s process ends without logging a shutdown.`;
+    case 'stop':
+      return isCrash === true ? `${member} exits with an error.` : `${member} shuts down cleanly.`;
+    case 'cut':
+      return `${member} can no longer reach the majority.`;
+    case 'heal':
+      return `${member} is reachable again.`;
+    case 'freeze':
+      return `${member}’s process stalls.`;
+    case 'thaw':
+      return `${member}’s process resumes.`;
+    case 'member-add':
+      return `${member} is added to the cluster${isLearner === true ? ', as a learner' : ''}.`;
+    case 'member-remove':
+      return `${member} is removed from the cluster.`;
+    case 'member-promote':
+      return `${member} is promoted from learner to voter.`;
+    case 'alarm':
+      return state === 'disarmed' ? `The ${alarm} alarm on ${member} is disarmed.` : `${member} raises the ${alarm} alarm.`;
+    case 'disk-slow':
+      return `${member}’s disk is slow.`;
+  }
+}
+
+function noScenario(reason: NoScenario): string {
+  switch (reason.type) {
+    case 'no-leader':
+      return 'These logs do not show any leader.';
+    case 'too-many-members':
+      return `The simulation supports at most ${reason.max} members.`;
+    case 'otherwise':
+      return `The simulated cluster did not elect the same leaders with any of ${reason.seeds} seeds; the last one: ${reason.failure}`;
+  }
+}
+
+const notes: ScenarioNotes = {
+  head: 'From logs: the same faults, and the same leaders in the same terms.',
+  steered: 'Timers alone did not elect these leaders, so the election timeout is long here and a command starts each election.',
+  renamed: (number, name) => `${number} is ${name}`,
+  terms: (offset) => `Terms begin at 2 here: add ${offset} to get the terms in the logs.`,
+  alarm: (member, alarm, state) => `${member} had the alarm ${alarm} ${state ?? ''}`.trimEnd(),
+};
+
+const spans: Readonly<Record<RoleSpan['role'], string>> = {
+  leader: 'Leader',
+  follower: 'Follower',
+  candidate: 'Asks for votes',
+  'pre-candidate': 'Asks whether it would be elected',
+  down: 'Down',
+  cut: 'Cut off',
+  frozen: 'Frozen',
+};
+
+/** What the dialog of an incident says. */
+const page = {
+  title: (files: readonly string[]): string => `What happened: ${files.length > 3 ? `${files.length} logs` : files.join(', ')}`,
+  reading: 'Reading the logs. The cluster keeps running.',
+  private: 'The logs are read in this browser: nothing in them is sent anywhere.',
+  cancel: 'Cancel',
+  span: (day: string, members: number): string => `${day}, times in UTC · ${members === 1 ? '1 member' : `${members} members`}`,
+  parts: (events: number): string => `${events} events, shown and played in parts. This one begins at`,
+  add: 'Add logs of other members',
+  passedOver: (files: readonly string[]): string => `Skipped, because they are not etcd logs: ${files.join(', ')}.`,
+  explain: 'Explain',
+  play: 'Play this',
+  playing: 'Looking for a run that elects the same leaders…',
+  notPlayed: (why: string): string => `This cannot be played: ${why}`,
+  drawing: 'Who led when, and what happened to the members',
+  events: 'What happened, in order',
+  why: 'Why the leaders changed',
+  doubts: 'What remains in doubt',
+  noDoubts: 'Every log agrees with the others.',
+  suggested: 'probably',
+  onlySuggested: (event: string): string => `Suggested, not proven: ${event}`,
+  suggestedMeans: 'Dashed lines and “probably”: the logs suggest it, but something else could look the same.',
+  scrolls: 'Scroll the drawing sideways for the rest.',
+  rangeMeans: 'A thin bar on a marker: it happened somewhere in that span, as far as the logs and clocks show.',
+  noLog: 'no log',
+  lines: (count: number): string => (count === 1 ? '1 log line' : `${count} log lines`),
+  noLines: 'No log line says so: it is inferred from the others.',
+  earlier: 'before the logs begin',
+  spans,
+  term: (term: number): string => `term ${term}`,
+  leads: (term: number, leader: string): string => `term ${term}: ${leader}`,
+  withTerm: (role: string, term: number): string => `${role}, term ${term}`,
+  slowDisk: 'slow disk',
+};
+
+export const englishIncident = {
+  event,
+  noScenario,
+  onePart: (part: number, parts: number): string => `This is part ${part} of ${parts}; --part chooses another.`,
+  notes,
+  page,
+  cause,
+  advice: (type: ElectionCause['type']): string | undefined => advice[type],
+  succession: (leader: string, term: number): string => `${leader} leads in term ${term}.`,
+  likely: 'Likely: ',
+  advised: 'Advice: ',
+  election: ({ member, tries, term, outcome }: Election, seconds: string): string =>
+    `${member} ${tries === 1 ? 'asked for votes' : `asked for votes ${tries} times in ${seconds} s`} (up to term ${term}), ${outcomes[outcome]}.`,
+  clock: (member: string, shift: string, doubt: string | undefined): string =>
+    `${member}’s clock was ${shift.replace('-', '')} ms ${shift.startsWith('-') ? 'ahead of' : 'behind'} the others and is corrected${doubt === undefined ? '' : `, to within ${doubt} ms`}.`,
+  clockUnknown: (member: string): string => `No message ties ${member}’s clock to the others: its times may be off.`,
+  oneSided: (event: string, member: string): string => `Only in ${member}’s log: ${event}`,
+  skipped: (count: number, lines: number, file: string): string =>
+    `${file}: ${count} of ${lines} lines are not from etcd and were skipped.`,
+};

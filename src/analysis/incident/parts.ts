@@ -1,0 +1,88 @@
+/** A long incident in parts: a day of faults has more events than a page can draw or a person can read at once. */
+
+import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
+import { isDown } from '#analysis/incident/lives.ts';
+
+const PART_EVENTS = 200;
+
+/** When each part begins. Within one, terms only rise. */
+export function partBegins({ events, successions, from }: Incident): readonly number[] {
+  const full = events.filter((_, index) => index > 0 && index % PART_EVENTS === 0);
+  const anew = successions.filter(({ cause }) => cause.type === 'anew');
+  return [...new Set([from, ...[...full, ...anew].map(({ at }) => at).toSorted((a, b) => a - b)])];
+}
+
+/** What happened in one part, by its place among {@link partBegins}. */
+export function partOf(incident: Incident, part: number): Incident {
+  const begins = partBegins(incident);
+  const [from, to] = [part === 0 ? -Infinity : (begins[part] ?? -Infinity), begins[part + 1] ?? Infinity];
+  const isIn = (at: number): boolean => at >= from && at < to;
+  return {
+    ...incident,
+    from: Math.max(from, incident.from),
+    to: Math.min(to, incident.to),
+    events: incident.events.filter(({ at }) => isIn(at)),
+    elections: incident.elections.filter((election) => isIn(election.from)),
+    successions: incident.successions.filter(({ at }) => isIn(at)),
+    lanes: incident.lanes.map((lane) => ({ ...lane, spans: lane.spans.filter((span) => span.to > from && span.from < to) })),
+  };
+}
+
+/** Kinds of events of which a member's last one holds, and those among them that end a fault. */
+const STATES: readonly (readonly IncidentEvent['what'][])[] = [
+  ['cut', 'heal'],
+  ['kill', 'stop', 'freeze', 'start', 'thaw'],
+];
+const OVER: ReadonlySet<IncidentEvent['what']> = new Set(['heal', 'start', 'thaw']);
+
+/** Of a cluster that began anew: who ran then, or starts later without being added. */
+function founders({ lanes, events }: Incident, at: number): readonly string[] {
+  return lanes.flatMap(({ member }) => {
+    const next = events.find((event) => event.member === member && event.at >= at);
+    return (next === undefined ? isDown(events, member, at) : next.what === 'member-add') ? [] : [member];
+  });
+}
+
+/** Who belongs to the cluster at an instant → how it was added, where it does not vote yet. */
+function membersAt(incident: Incident, instant: number): ReadonlyMap<string, IncidentEvent | undefined> {
+  const anew = incident.successions.findLast(({ cause, at }) => cause.type === 'anew' && at <= instant)?.at;
+  const initial = anew === undefined ? incident.initial : founders(incident, anew);
+  const events = incident.events.filter(({ at }) => at >= (anew ?? -Infinity) && at < instant);
+  const members = new Map<string, IncidentEvent | undefined>(initial.map((member) => [member, undefined]));
+  for (const event of events) {
+    const { what, member, isForced = false } = event;
+    if (isForced) members.clear();
+    if (what === 'member-remove') members.delete(member);
+    else if (what === 'member-add') members.set(member, event);
+    else if (isForced || what === 'member-promote' || (what === 'start' && members.has(member) && members.get(member)?.isLearner !== true))
+      members.set(member, undefined);
+  }
+  return members;
+}
+
+/** What happened from an instant on, for a new cluster to play: first its leader and the faults in force. */
+export function resumed(incident: Incident, from: number, to: number): Incident {
+  const leader = incident.events.findLast(({ what, at }) => what === 'leader' && at <= from);
+  const before = incident.events.filter(({ at }) => at < from);
+  const members = [...membersAt(incident, from)];
+  const inForce = members.flatMap(([member, added]) => {
+    const own = before.filter((event) => event.member === member && event.at >= (added?.at ?? -Infinity));
+    const faults = STATES.flatMap((kinds) => own.findLast(({ what }) => kinds.includes(what)) ?? []).filter(({ what }) => !OVER.has(what));
+    const joined = added === undefined ? [] : [added, ...own.filter(({ what }) => what === 'start').slice(0, 1)];
+    return [...joined, ...faults, ...own.filter(({ until = 0 }) => until > from)];
+  });
+  const rest = incident.events.filter((event) => event.at >= from && event.at < to && event !== leader);
+  return {
+    ...incident,
+    to: Math.min(to, incident.to),
+    initial: members.flatMap(([member, added]) => (added === undefined ? [member] : [])),
+    events: [...(leader === undefined ? [] : [leader]), ...inForce.toSorted((a, b) => a.at - b.at), ...rest],
+    successions: incident.successions.filter(({ at }) => at > from && at < to),
+  };
+}
+
+/** One part as it is played. */
+export function playedPart(incident: Incident, part: number): Incident {
+  const begins = partBegins(incident);
+  return resumed(incident, part === 0 ? -Infinity : (begins[part] ?? Infinity), begins[part + 1] ?? Infinity);
+}

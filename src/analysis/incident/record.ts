@@ -1,0 +1,84 @@
+/** All signs of all members, looked up by what they tell; and how an event is made of them. */
+
+import type { EventKind, IncidentEvent } from '#analysis/incident/incident.ts';
+import type { Sign, Speakers } from '#analysis/incident/log/members.ts';
+import type { Told } from '#analysis/incident/log/sign.ts';
+
+type OfType<T extends Told['type']> = Sign<Extract<Told, { readonly type: T }>>;
+
+/** Lines that an event names. */
+const LINES_MAX = 12;
+
+export class LogRecord {
+  private readonly byType = new Map<Told['type'], Sign[]>();
+  private readonly byMember = new Map<string, Sign[]>();
+
+  constructor(
+    /** In order of time. */
+    readonly signs: readonly Sign[],
+    readonly speakers: Speakers,
+    /** Milliseconds. */
+    readonly electionTimeout: number,
+  ) {
+    for (const sign of signs) {
+      push(this.byType, sign.told.type, sign);
+      push(this.byMember, sign.member, sign);
+    }
+  }
+
+  all<T extends Told['type']>(type: T): readonly OfType<T>[] {
+    // The index is by the very type that is asked for.
+    return (this.byType.get(type) ?? []) as unknown as readonly OfType<T>[];
+  }
+
+  /** What a member's own log tells. */
+  own(member: string): readonly Sign[] {
+    return this.byMember.get(member) ?? [];
+  }
+
+  hasLog(member: string): boolean {
+    return this.byMember.has(member);
+  }
+}
+
+/** The signs from one instant to another, both included; they are in order of time. */
+export function within<T extends { readonly at: number }>(signs: readonly T[], from: number, to: number): readonly T[] {
+  return signs.slice(firstFrom(signs, from), firstFrom(signs, to, true));
+}
+
+/** The first one from an instant on that fits. */
+export function findFrom<T extends { readonly at: number }>(signs: readonly T[], from: number, fits: (sign: T) => boolean): T | undefined {
+  for (let place = firstFrom(signs, from); ; place++) {
+    const sign = signs[place];
+    if (sign === undefined || fits(sign)) return sign;
+  }
+}
+
+/** The place of the first one at or after an instant, or only after it. */
+export function firstFrom(signs: readonly { readonly at: number }[], instant: number, isAfter = false): number {
+  let [low, high] = [0, signs.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    const at = signs[middle]?.at ?? 0;
+    if (at < instant || (isAfter && at === instant)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+function push<K>(map: Map<K, Sign[]>, key: K, sign: Sign): void {
+  const list = map.get(key);
+  if (list === undefined) map.set(key, [sign]);
+  else list.push(sign);
+}
+
+type Extra = Partial<Omit<IncidentEvent, 'what' | 'member' | 'lines' | 'toldBy'>>;
+
+/** An event that rests on signs; without other times it happened when the first of them did. */
+export function eventOf(what: EventKind, member: string, signs: readonly Sign[], extra: Extra = {}): IncidentEvent {
+  const first = signs[0];
+  const toldBy = [...new Set(signs.map((sign) => sign.member))];
+  const lines = signs.slice(0, LINES_MAX).map(({ ref }) => ref);
+  const [at, from, to] = [extra.at ?? first?.at ?? 0, extra.from ?? first?.from ?? 0, extra.to ?? first?.to ?? 0];
+  return { what, member, isSuggested: signs.some(({ isGuess }) => isGuess), ...extra, at, from, to, toldBy, lines };
+}

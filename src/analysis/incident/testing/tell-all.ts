@@ -1,0 +1,13 @@
+/** Reads logs to their end, for tests. */
+
+import type { Incident } from '#analysis/incident/incident.ts';
+import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
+import { tellIncident } from '#analysis/incident/tell.ts';
+
+export function tellAll(given: readonly GivenLog[]): Incident {
+  const steps = tellIncident(given, 2024);
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  if (step.value.type === 'error') throw new Error(`${step.value.file}: ${step.value.problem.type}`);
+  return step.value.incident;
+}

@@ -1,0 +1,133 @@
+/**
+ * Histories as JSON: an object a line, or a list of them. They are Jepsen's events
+ * (`{"type":"invoke","process":0,"f":"write","value":3}`), or operations, as in histories of our own:
+ * `{"client":"c1","begin":0,"end":12,"op":"put","key":"x","value":"1"}`. `op` is `put`, `get` (`value`: what it showed,
+ * null for nothing; without it that is not known), `delete`, `append` or `cas` (`expected`, `value`, and `ok`: whether
+ * it was done). Values are texts, numbers or booleans. Without `end` the outcome is unknown. Several things done at
+ * once stand in `ops`, a list. `revision` is etcd's, after the operation. Any other operation with `"ok":false` was
+ * refused.
+ */
+
+import * as v from 'valibot';
+
+import type { ClientOperation, HistoryResult, Step } from '#analysis/jepsen/operation.ts';
+import { eventOf, type HistoryEvent } from '#analysis/jepsen/event.ts';
+import { operationsOf } from '#analysis/jepsen/pair-events.ts';
+import { valueOf, withLongNumbers, type Plain } from '#analysis/jepsen/value.ts';
+
+const text = v.pipe(v.string(), v.maxLength(1_000_000));
+/** Nanoseconds since 1970 have more digits than a number keeps: they come as texts. */
+const time = v.union(
+  [
+    v.pipe(v.number(), v.finite()),
+    v.pipe(
+      v.string(),
+      v.regex(/^-?\d+$/, 'a number'),
+      v.transform((digits) => BigInt(digits)),
+    ),
+  ],
+  'a number',
+);
+const name = v.pipe(v.union([text, v.number()], 'a text or a number'), v.transform(String));
+const value = v.nullable(v.union([text, v.number(), v.boolean()], 'a text, a number, true, false or null'));
+const step = v.object({
+  op: v.picklist(['put', 'get', 'delete', 'cas', 'append']),
+  key: v.optional(name, ''),
+  value: v.optional(value),
+  expected: v.optional(value),
+  ok: v.optional(v.boolean(), true),
+});
+const frame = { client: name, begin: time, end: v.optional(v.nullable(time)), revision: v.optional(v.pipe(v.number(), v.safeInteger())) };
+const several = v.object({ ...frame, ops: v.array(step) });
+const single = v.object({ ...frame, ...step.entries });
+
+function stepOf({ op, key, value, expected, ok }: v.InferOutput<typeof step>, isKnown: boolean): Step {
+  // What was refused changed nothing and saw nothing.
+  if (!ok && op !== 'cas' && isKnown) return { type: 'read', key, value: undefined, isKnown: false };
+  switch (op) {
+    case 'get':
+      return { type: 'read', key, value: valueOf(value), isKnown: isKnown && value !== undefined };
+    case 'cas':
+      return { type: 'cas', key, expected: valueOf(expected), value: valueOf(value), done: ok };
+    case 'delete':
+      return { type: 'write', key, value: undefined };
+    case 'append':
+    case 'put':
+      return { type: op === 'put' ? 'write' : 'append', key, value: valueOf(value ?? '') };
+  }
+}
+
+const isMap = (json: unknown): json is { readonly [name: string]: Plain } =>
+  typeof json === 'object' && json !== null && !Array.isArray(json);
+
+/** @param since an instant near those of the file, from which long times are counted */
+function operationOf(json: unknown, at: number, since: bigint): ClientOperation | string {
+  const parsed = v.safeParse(isMap(json) && 'ops' in json ? several : single, json);
+  if (!parsed.success) return parsed.issues.map((issue) => `${v.getDotPath(issue) ?? 'the line'}: ${issue.message}`).join('; ');
+  const { client, begin, end, revision } = parsed.output;
+  const isKnown = end !== undefined && end !== null;
+  if (isKnown && end < begin) return `it ends (${end}) before it begins (${begin})`;
+  const counted = (instant: number | bigint): number => (typeof instant === 'bigint' ? Number(instant - since) : instant - Number(since));
+  const steps = ('ops' in parsed.output ? parsed.output.ops : [parsed.output]).map((one) => stepOf(one, isKnown));
+  const times = [String(begin), isKnown ? String(end) : undefined] as const;
+  return {
+    lines: [at, at],
+    process: client,
+    steps,
+    invokedAt: counted(begin),
+    returnedAt: isKnown ? counted(end) : Infinity,
+    times,
+    revision: isKnown ? revision : undefined,
+  };
+}
+
+interface Item {
+  readonly line: number;
+  readonly json: unknown;
+}
+
+/** The objects, with their lines; of a list that is not a line an object, with their places in it. */
+function itemsOf(content: string): readonly Item[] | Extract<HistoryResult, { readonly type: 'error' }> {
+  const whole = withLongNumbers(content, (digits) => `"${digits}"`);
+  const items: Item[] = [];
+  for (const [i, raw] of whole.split('\n').entries()) {
+    const object = raw.trim().replace(/^\[(?=\s*(?:\{|$))/, '').replace(/,$(?<=\}\s*,)/, '').replace(/\]$(?<=(?:^|\}\s*)\])/, ''); // prettier-ignore
+    if (object.trim() === '') continue;
+    try {
+      items.push({ line: i + 1, json: JSON.parse(object) });
+    } catch (error) {
+      const list = listOf(whole);
+      if (list !== undefined) return list.map((json, at) => ({ line: at + 1, json }));
+      return { type: 'error', line: i + 1, message: error instanceof Error ? error.message : String(error) };
+    }
+  }
+  return items;
+}
+
+function listOf(text: string): readonly unknown[] | undefined {
+  try {
+    const json: unknown = JSON.parse(text);
+    return Array.isArray(json) ? (json as readonly unknown[]) : undefined; // nothing is assumed of its elements
+  } catch {
+    return undefined;
+  }
+}
+
+export const isJson = (content: string): boolean => /^\s*(?:\[\s*)?\{\s*"[^"\\]*(?:\\.[^"\\]*)*"\s*:/.test(content);
+
+export function readJsonLines(content: string): HistoryResult {
+  const items = itemsOf(content);
+  if ('type' in items) return items;
+  const since = BigInt(/"begin"\s*:\s*"?(\d{16,})/.exec(content)?.[1] ?? 0);
+  const areEvents = items.some(({ json }) => isMap(json) && 'type' in json && 'process' in json);
+  const operations: ClientOperation[] = [];
+  const events: HistoryEvent[] = [];
+  for (const { line, json } of items) {
+    const read = areEvents ? (isMap(json) ? eventOf(json, line) : 'no object') : operationOf(json, line, since);
+    if (typeof read === 'string') return { type: 'error', line, message: read };
+    if ('steps' in read) operations.push(read);
+    else events.push(read);
+  }
+  if (areEvents) return operationsOf(events, false);
+  return { type: 'ok', operations: operations.toSorted((a, b) => a.invokedAt - b.invokedAt), isLog: true, isVersioned: false };
+}

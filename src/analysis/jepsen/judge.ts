@@ -1,0 +1,43 @@
+/** A file's text → what is found of its history: for the command line and for the page. */
+
+import { checkClientHistory, rulesFor, type HistoryRules, type HistoryVerdict } from '#analysis/jepsen/check.ts';
+import { guessModel, unsuited, type ModelName } from '#analysis/jepsen/model.ts';
+import type { ClientOperation } from '#analysis/jepsen/operation.ts';
+import { operationText } from '#analysis/jepsen/operation-text.ts';
+import { readHistory } from '#analysis/jepsen/read-history.ts';
+import { smallestPart } from '#analysis/jepsen/smallest-part.ts';
+import type { Value } from '#analysis/jepsen/value.ts';
+
+export interface Wanted {
+  /** Undefined: guessed from the operations. */
+  readonly model?: ModelName | undefined;
+  /** Values that may be there at the beginning; undefined: those that the model is known for. */
+  readonly initial?: readonly Value[] | undefined;
+}
+
+export type Judged =
+  | {
+      readonly type: 'judged';
+      readonly model: ModelName;
+      readonly operations: readonly ClientOperation[];
+      /** Of a history that is wrong, those by which its smallest part is. */
+      readonly rules: HistoryRules;
+      /** Where it is wrong, `part` is the smallest one that still is. */
+      readonly verdict: HistoryVerdict;
+    }
+  | { readonly type: 'error'; readonly line: number; readonly message: string };
+
+export function judgeHistory(text: string, { model, initial }: Wanted = {}): Judged {
+  const history = readHistory(text);
+  if (history.type === 'error') return history;
+  const { operations, isVersioned } = history;
+  const name = model ?? guessModel(operations, isVersioned);
+  const stranger = unsuited(name, operations);
+  if (stranger !== undefined)
+    return { type: 'error', line: stranger.lines[0], message: `a ${name} has no such operation: ${operationText(stranger)}` };
+  const rules: HistoryRules = { ...rulesFor(name, history), ...(initial === undefined ? {} : { initial }) };
+  const verdict = checkClientHistory(operations, rules);
+  if (verdict.type !== 'not linearizable') return { type: 'judged', model: name, operations, rules, verdict };
+  const smallest = smallestPart(verdict.part, rules);
+  return { type: 'judged', model: name, operations, rules: smallest.rules, verdict: { ...verdict, part: smallest.part } };
+}

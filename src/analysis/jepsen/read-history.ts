@@ -1,0 +1,22 @@
+/** A history of clients out of a file, whichever tool wrote it. */
+
+import { isJepsenLog, readEdn, readJepsenLog } from '#analysis/jepsen/edn.ts';
+import { operationsOf } from '#analysis/jepsen/pair-events.ts';
+import { isJson, readJsonLines } from '#analysis/jepsen/json-lines.ts';
+import type { HistoryResult } from '#analysis/jepsen/operation.ts';
+
+export function readHistory(text: string): HistoryResult {
+  const result = read(text);
+  return result.type === 'ok' && result.operations.length === 0
+    ? { type: 'error', line: 1, message: 'no operation of a client is in it' }
+    : result;
+}
+
+function read(text: string): HistoryResult {
+  const start = text.trimStart();
+  if (isJson(start)) return readJsonLines(text);
+  // A line of a log may begin with a bracket too: `[2024-05-06 07:08:09]`.
+  const isLog = !/^(?:[{;#]|[[(]\s*[{;#])/.test(start) && isJepsenLog(text);
+  const found = isLog ? readJepsenLog(text) : readEdn(text);
+  return found.type === 'error' ? found : operationsOf(found.events, isLog);
+}

@@ -1,0 +1,64 @@
+/** A judged history as the page draws it. */
+
+import { checkPart } from '#analysis/jepsen/check.ts';
+import type { Judged } from '#analysis/jepsen/judge.ts';
+import type { ClientOperation } from '#analysis/jepsen/operation.ts';
+import { placeOf, stepsText } from '#analysis/jepsen/operation-text.ts';
+import { valueText } from '#analysis/jepsen/value.ts';
+import type { HistoryAnswer } from '#protocol/why/client-history.ts';
+
+/** Operations that are drawn of a history that is in order. */
+const SHOWN_MAX = 200;
+
+/**
+ * One order of all operations from the orders of groups that do not touch each other: each at the earliest instant that
+ * its own group leaves it.
+ * @returns places by operation, from 1
+ */
+function placesOf(orders: readonly (readonly ClientOperation[])[]): ReadonlyMap<ClientOperation, number> {
+  const timed = orders.flatMap((order) => {
+    let at = -Infinity;
+    return order.map((operation) => ({ operation, at: (at = Math.max(at, operation.invokedAt)) }));
+  });
+  timed.sort((a, b) => a.at - b.at);
+  return new Map(timed.map(({ operation }, place) => [operation, place + 1] as const));
+}
+
+const isRead = ({ steps }: ClientOperation): boolean => steps.every(({ type }) => type === 'read');
+
+export function shownHistory(judged: Judged): HistoryAnswer {
+  if (judged.type === 'error') return judged;
+  const { model, operations, rules, verdict } = judged;
+  // Of the smallest part once more: how far an order comes.
+  const wrong = verdict.type === 'not linearizable' ? checkPart(verdict.part, rules) : undefined;
+  const [best, stuck] = wrong?.type === 'not linearizable' ? [wrong.best, new Set(wrong.stuck)] : [[], new Set<ClientOperation>()];
+  const places = placesOf(verdict.type === 'linearizable' ? verdict.orders : [best]);
+  const shown = (verdict.type === 'not linearizable' ? verdict.part : operations).slice(0, SHOWN_MAX);
+  return {
+    type: 'judged',
+    verdict: verdict.type,
+    model,
+    count: operations.length,
+    initial: rules.initial.map(valueText),
+    operations: shown.map((operation, call) => {
+      const isOpen = operation.returnedAt === Infinity;
+      return {
+        client: operation.process,
+        call,
+        member: undefined,
+        invokedAt: operation.invokedAt,
+        returnedAt: isOpen ? undefined : operation.returnedAt,
+        outcome: isOpen ? 'unknown' : 'ok',
+        kind: isRead(operation) ? 'get' : 'put',
+        serializable: false,
+        key: operation.steps[0]?.key ?? '',
+        value: undefined,
+        revision: places.get(operation) ?? 0,
+        text: stepsText(operation),
+        place: placeOf(operation),
+        message: '',
+        isStuck: stuck.has(operation),
+      };
+    }),
+  };
+}

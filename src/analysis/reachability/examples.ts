@@ -1,0 +1,37 @@
+/** States that people ask about, to begin with. */
+
+import type { Drawing } from '#analysis/reachability/drawing.ts';
+import { readDrawing } from '#analysis/reachability/read-drawing.ts';
+
+/** The figures are those of the Raft paper. */
+export const EXAMPLES = {
+  'figure-7': `S1 leader 8: 1 1 1 4 4 5 5 6 6 6
+S2: 1 1 1 4 4 5 5 6 6
+S3: 1 1 1 4
+S4: 1 1 1 4 4 5 5 6 6 6 6
+S5: 1 1 1 4 4 5 5 6 6 6 7 7
+S6: 1 1 1 4 4 4 4
+S7: 1 1 1 2 2 2 3 3 3 3 3`,
+  'figure-8': `S1 leader 4: 1 2 4
+S2: 1 2
+S3: 1 2
+S4: 1*
+S5: 1 3`,
+  'terms-fall': 'S1: 1 1 3 2 2',
+  'two-leaders': `S1 leader 2: 1 2
+S2 leader 3: 1 3
+S3: 1 3`,
+  'lost-commit': `S1: 1 1*
+S2 leader 2: 1 2
+S3: 1 2`,
+} as const;
+export type ExampleName = keyof typeof EXAMPLES;
+// The keys of an object literal are its keys.
+export const EXAMPLE_NAMES = Object.keys(EXAMPLES) as readonly ExampleName[];
+
+/** A drawing from text that is known to be one. */
+export function drawn(text: string): Drawing {
+  const read = readDrawing(text);
+  if (read.type === 'error') throw new TypeError(`line ${read.line}: ${read.message}`);
+  return read.drawing;
+}

@@ -1,0 +1,43 @@
+/**
+ * "Can this happen?": a drawn state of a cluster, answered by a run of the engine that ends in it, or by the rule that
+ * forbids it.
+ */
+
+import { problemText } from '#base/files/problem.ts';
+import { readText } from '#base/files/text.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { breachText, memberLine, type PossibleState } from '#analysis/reachability/answer-text.ts';
+import { judge, STEPS_MAX } from '#analysis/reachability/judge.ts';
+import { readDrawing } from '#analysis/reachability/read-drawing.ts';
+import { loadScenario } from '#sim/scenario/load.ts';
+import { PROGRAMS } from '#sim/traffic/programs.ts';
+
+export const POSSIBLE_EXITS = { possible: 0, impossible: 1, 'not found': 2, unread: 2 } as const;
+
+const unread = (problem: string): PossibleState => ({ problem, lines: [], code: POSSIBLE_EXITS.unread });
+
+/** Answers for a file. */
+export function possibleState(file: Bytes, stepsMax = STEPS_MAX): PossibleState {
+  const text = readText(file);
+  if (text.type === 'error') return unread(problemText(text.problem));
+  const read = readDrawing(text.text);
+  if (read.type === 'error') return unread(`line ${read.line}: ${read.message}`);
+  const answer = judge(read.drawing, stepsMax);
+  switch (answer.type) {
+    case 'possible': {
+      const played = loadScenario('the run', answer.lines.join('\n'), PROGRAMS);
+      if (played.type === 'ok') return { problem: undefined, lines: [...answer.lines, 'possible'], code: POSSIBLE_EXITS.possible };
+      return notFound(`No rule forbids it, but the cluster did not follow the run that should lead there: ${played.message}`);
+    }
+    case 'impossible': {
+      const { part, breach } = answer;
+      const head = 'The smallest part that is already impossible:';
+      const lines = [breachText(part, breach), head, ...part.map((member) => `  ${memberLine(member)}`), `impossible: ${breach.rule}`];
+      return { problem: undefined, lines, code: POSSIBLE_EXITS.impossible };
+    }
+    case 'not-found':
+      return notFound(`Neither a run that leads there nor a proof that there is none within ${answer.steps} steps.`);
+  }
+}
+
+const notFound = (why: string): PossibleState => ({ problem: undefined, lines: [why, 'not found'], code: POSSIBLE_EXITS['not found'] });

@@ -1,0 +1,124 @@
+/** The rules of Raft that a state can break by itself, without a look at how it came about (paper §5, figure 3). */
+
+import { HOLE, type Drawing } from '#analysis/reachability/drawing.ts';
+
+/** Names of rules, as they are printed. The last two are found by the search. */
+export const RULES = [
+  'no-holes',
+  'terms-never-fall',
+  'one-past',
+  'one-leader',
+  'own-term',
+  'leader-runs',
+  'leader-has-its-term',
+  'committed-stays',
+  'majority-elects',
+] as const;
+export type Rule = (typeof RULES)[number];
+
+/** An entry of a member, counted from 1; 0 is what is said of the member itself: that it leads. */
+export interface Place {
+  readonly member: number;
+  readonly entry: number;
+}
+
+/** What breaks a rule. Members are places in the drawing. */
+export interface Breach extends Place {
+  readonly rule: Rule;
+  /** What it contradicts, if that stands elsewhere. */
+  readonly other: Place | undefined;
+  /** The term that it is about. */
+  readonly term: number;
+}
+
+type Found = Breach | undefined;
+const NO_ENTRY = -1;
+
+/** The first rule that is broken, in the order of {@link RULES}. */
+export function breachOfRules(drawing: Drawing): Found {
+  return (
+    withinLogs(drawing) ??
+    betweenMembers(drawing, onePast) ??
+    betweenMembers(drawing, oneLeader) ??
+    ofMembers(drawing) ??
+    ofLeaders(drawing) ??
+    betweenMembers(drawing, oneCommitted)
+  );
+}
+
+function withinLogs(drawing: Drawing): Found {
+  for (const [member, { log = [] }] of drawing.entries()) {
+    const hole = log.indexOf(HOLE);
+    if (hole !== NO_ENTRY) return { rule: 'no-holes', member, entry: hole + 1, other: undefined, term: 0 };
+  }
+  for (const [member, { log = [] }] of drawing.entries()) {
+    const fall = log.findIndex((term, i) => term < (log[i - 1] ?? 0));
+    if (fall !== NO_ENTRY)
+      return { rule: 'terms-never-fall', member, entry: fall + 1, other: { member, entry: fall }, term: log[fall] ?? 0 };
+  }
+  return undefined;
+}
+
+/** Asks about each two members. */
+function betweenMembers(drawing: Drawing, ask: (drawing: Drawing, a: number, b: number) => Found): Found {
+  for (let b = 1; b < drawing.length; b++)
+    for (let a = 0; a < b; a++) {
+      const found = ask(drawing, a, b);
+      if (found !== undefined) return found;
+    }
+  return undefined;
+}
+
+/**
+ * Entries of a term were written by one leader, whose log only grew: all logs that have some have the same before them.
+ */
+function onePast(drawing: Drawing, a: number, b: number): Found {
+  const [one = [], two = []] = [drawing[a]?.log, drawing[b]?.log];
+  for (const term of new Set(one)) {
+    const [first, second] = [one.indexOf(term), two.indexOf(term)];
+    if (second === NO_ENTRY || (first === second && one.slice(0, first).every((before, i) => before === two[i]))) continue;
+    return { rule: 'one-past', member: b, entry: second + 1, other: { member: a, entry: first + 1 }, term };
+  }
+  return undefined;
+}
+
+function oneLeader(drawing: Drawing, a: number, b: number): Found {
+  const term = drawing[b]?.leads;
+  if (term === undefined || drawing[a]?.leads !== term) return undefined;
+  return { rule: 'one-leader', member: b, entry: 0, other: { member: a, entry: 0 }, term };
+}
+
+/** A member's own term is that which it leads, and none of its entries is of a later one. */
+function ofMembers(drawing: Drawing): Found {
+  for (const [member, { leads, term: own, isDead, log = [] }] of drawing.entries()) {
+    const last = leads ?? own;
+    if (last === undefined) continue;
+    const later = log.findIndex((term) => term > last);
+    if (later !== NO_ENTRY) return { rule: 'own-term', member, entry: later + 1, other: { member, entry: 0 }, term: log[later] ?? 0 };
+    if (own !== undefined && own !== last) return { rule: 'own-term', member, entry: 0, other: undefined, term: own };
+    if (isDead && leads !== undefined) return { rule: 'leader-runs', member, entry: 0, other: undefined, term: leads };
+  }
+  return undefined;
+}
+
+function ofLeaders(drawing: Drawing): Found {
+  for (const [leader, { leads, log = [] }] of drawing.entries()) {
+    if (leads === undefined) continue;
+    for (const [member, { log: theirs = [] }] of drawing.entries()) {
+      const missing = theirs.findIndex((term, i) => term === leads && i >= log.length);
+      if (missing !== NO_ENTRY)
+        return { rule: 'leader-has-its-term', member, entry: missing + 1, other: { member: leader, entry: 0 }, term: leads };
+    }
+  }
+  return undefined;
+}
+
+/** What is committed is the beginning of one log. */
+function oneCommitted(drawing: Drawing, a: number, b: number): Found {
+  const [one, two] = [drawing[a], drawing[b]];
+  const both = Math.min(one?.committed ?? 0, two?.committed ?? 0);
+  for (let i = 0; i < both; i++)
+    if (one?.log?.[i] !== two?.log?.[i])
+      return { rule: 'committed-stays', member: b, entry: i + 1, other: { member: a, entry: i + 1 }, term: two?.log?.[i] ?? 0 };
+  return undefined;
+}

@@ -1,0 +1,75 @@
+/**
+ * A way of the search as a run, from its beginning: who leads each term, who votes, what the leader writes and whom it
+ * reaches. Members are places in the drawing.
+ */
+
+import { present } from '#base/assert.ts';
+import type { Drawing } from '#analysis/reachability/drawing.ts';
+import { bit, type Prefixes } from '#analysis/reachability/prefixes.ts';
+import type { Election } from '#analysis/reachability/search.ts';
+
+/** A leader reaches members while its log has this length, or gives them this much of it. */
+export interface Reach {
+  readonly length: number;
+  readonly members: readonly number[];
+  /** They are a majority, and the last of these entries is the leader's own: all are committed. */
+  readonly commits: boolean;
+}
+
+export interface LedRun {
+  readonly term: number;
+  readonly leader: number;
+  readonly voters: readonly number[];
+  /** Entries that the leader has when it is elected. */
+  readonly before: number;
+  /** Terms of its log in the end. */
+  readonly log: readonly number[];
+  /** The shortest first. */
+  readonly reaches: readonly Reach[];
+}
+
+/** The terms that were led, from the first to the last. */
+export function runOf(elections: readonly Election[], prefixes: Prefixes, members: number): readonly LedRun[] {
+  const { logs } = prefixes;
+  const lengthOf = (log: number): number => present(logs[log], 'log').length;
+  const has = Array.from({ length: members }, () => 0);
+  return elections.map(({ term, leader, voters, base, log, committed, holders, after }) => {
+    const reached = new Map<number, number[]>();
+    for (const [member, set] of after.entries()) {
+      const old = has[member] ?? 0;
+      if (member === leader || (set & bit(old)) !== 0n) continue;
+      const taken = longestIn(set & (prefixes.within[log] ?? 0n), logs);
+      has[member] = taken;
+      reached.set(lengthOf(taken), [...(reached.get(lengthOf(taken)) ?? []), member]);
+    }
+    has[leader] = log;
+    const reaches: Reach[] = [];
+    if (committed !== undefined) {
+      const length = lengthOf(committed);
+      reaches.push({ length, members: holders.filter((holder) => holder !== leader), commits: true });
+      const others = (reached.get(length) ?? []).filter((member) => !holders.includes(member));
+      reached.set(length, others);
+    }
+    for (const [length, list] of reached) if (list.length > 0) reaches.push({ length, members: list, commits: false });
+    reaches.sort((a, b) => a.length - b.length);
+    return { term, leader, voters, before: lengthOf(base), log: present(logs[log], 'log'), reaches };
+  });
+}
+
+/**
+ * Members whose own terms are above those that they had a part in: they come there by asking for votes that nobody
+ * gives.
+ */
+export function comeAlone(drawing: Drawing, run: readonly LedRun[]): readonly { readonly member: number; readonly term: number }[] {
+  return drawing.flatMap(({ term }, member) => {
+    const hasPart = ({ leader, voters, reaches }: LedRun): boolean =>
+      leader === member || voters.includes(member) || reaches.some(({ members }) => members.includes(member));
+    return term !== undefined && term > (run.findLast(hasPart)?.term ?? 0) ? [{ member, term }] : [];
+  });
+}
+
+function longestIn(set: bigint, logs: Prefixes['logs']): number {
+  let [longest, length] = [0, -1];
+  for (const [log, { length: one }] of logs.entries()) if ((set & bit(log)) !== 0n && one > length) [longest, length] = [log, one];
+  return longest;
+}

@@ -1,8 +1,0 @@
-/**
- * The engine of this page. It starts as soon as this file is there, which is before the page's own code is
- * (tools/vite/early.ts).
- */
-
-import { startEngine } from '#worker/start-engine.ts';
-
-export const engine = startEngine();

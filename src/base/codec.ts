@@ -1,0 +1,296 @@
+/**
+ * Binary writer and reader for engine state, trace events and worker messages: little-endian, varints for counters,
+ * length-prefixed bytes. Reading past the end or a malformed varint throws {@link DecodeError}; nothing else does.
+ */
+
+import { EMPTY_BYTES, fromUtf8Between, utf8, type Bytes } from '#base/bytes.ts';
+import { crc32c } from '#base/crc32c.ts';
+
+/** Stored or received bytes that are not what their format says. */
+export class DecodeError extends Error {
+  override readonly name = 'DecodeError';
+}
+
+/**
+ * Reads the number of a form. What a later form added is not there in an earlier one: whoever reads it gives it the
+ * value that it had for runs of before.
+ * @throws DecodeError if the number is none from `oldest` to `newest`
+ */
+export function readForm(r: Reader, what: string, { oldest, newest }: { readonly oldest: number; readonly newest: number }): number {
+  const form = r.u8();
+  if (form < oldest || form > newest) throw new DecodeError(`${what}: form ${form}, this engine reads ${oldest} to ${newest}`);
+  return form;
+}
+
+/**
+ * Numbers of a fixed width pass through these bytes. A DataView for each reader and writer costs more than most of them
+ * read or write: asking a short array for its buffer moves it out of the JavaScript heap.
+ */
+const FIXED_BYTES = new Uint8Array(8);
+const FIXED = new DataView(FIXED_BYTES.buffer);
+
+/** So many bytes are copied faster by a loop than by a call of `set`. */
+const LOOP_BYTES_MAX = 16;
+
+/** Appends values to a growing buffer. */
+export class Writer {
+  #buffer: Uint8Array<ArrayBuffer>;
+  #capacity = 0;
+  #length = 0;
+
+  constructor(capacity = 256) {
+    this.#buffer = new Uint8Array(capacity);
+    this.#capacity = capacity;
+  }
+
+  get length(): number {
+    return this.#length;
+  }
+
+  #reserve(more: number): void {
+    if (this.#length + more > this.#capacity) this.#grow(more);
+  }
+
+  #grow(more: number): void {
+    let capacity = this.#capacity * 2;
+    while (capacity < this.#length + more) capacity *= 2;
+    const next = new Uint8Array(capacity);
+    next.set(this.#buffer);
+    this.#buffer = next;
+    this.#capacity = capacity;
+  }
+
+  /** Appends the first bytes of {@link FIXED}. */
+  #fixed(width: number): this {
+    this.#reserve(width);
+    const buffer = this.#buffer;
+    const at = this.#length;
+    for (let i = 0; i < width; i++) buffer[at + i] = FIXED_BYTES[i] ?? 0;
+    this.#length = at + width;
+    return this;
+  }
+
+  u8(value: number): this {
+    this.#reserve(1);
+    this.#buffer[this.#length++] = value;
+    return this;
+  }
+
+  bool(value: boolean): this {
+    return this.u8(value ? 1 : 0);
+  }
+
+  u32(value: number): this {
+    FIXED.setUint32(0, value, true);
+    return this.#fixed(4);
+  }
+
+  f64(value: number): this {
+    FIXED.setFloat64(0, value, true);
+    return this.#fixed(8);
+  }
+
+  /** Unsigned 64-bit. */
+  u64(value: bigint): this {
+    FIXED.setBigUint64(0, value, true);
+    return this.#fixed(8);
+  }
+
+  /** A whole number in [0, 2^53). */
+  varint(value: number): this {
+    this.#reserve(10); // a number out of a request may have 64 bits
+    const buffer = this.#buffer;
+    let at = this.#length;
+    let v = value;
+    // `&` sees the lowest 32 bits of any whole number, and `%` of one beyond them is slow.
+    for (; v >= 0x80; v = Math.floor(v / 0x80)) buffer[at++] = (v & 0x7f) | 0x80;
+    buffer[at] = v;
+    this.#length = at + 1;
+    return this;
+  }
+
+  /** Begins length-prefixed bytes that are written in place. @returns what {@link endBytes} takes */
+  beginBytes(): number {
+    return this.u8(0).#length;
+  }
+
+  endBytes(start: number): void {
+    const size = this.#length - start;
+    let more = 0;
+    for (let v = size; v >= 0x80; v >>>= 7) more++;
+    if (more > 0) {
+      this.#reserve(more);
+      this.#buffer.copyWithin(start + more, start, start + size);
+    }
+    this.#length = start - 1;
+    this.varint(size);
+    this.#length += size;
+  }
+
+  /** Length-prefixed bytes. */
+  bytes(value: Bytes): this {
+    this.varint(value.length);
+    return this.raw(value);
+  }
+
+  /** Bytes without a length. */
+  raw(value: Bytes): this {
+    const { length } = value;
+    this.#reserve(length);
+    const buffer = this.#buffer;
+    const at = this.#length;
+    if (length > LOOP_BYTES_MAX) buffer.set(value, at);
+    else for (let i = 0; i < length; i++) buffer[at + i] = value[i] ?? 0;
+    this.#length = at + length;
+    return this;
+  }
+
+  text(value: string): this {
+    const n = value.length;
+    // Short ASCII, nearly all that is written, needs no bytes of its own in between.
+    if (n >= 0x80) return this.bytes(utf8(value));
+    this.#reserve(n + 1);
+    const buffer = this.#buffer;
+    const start = this.#length;
+    buffer[start] = n;
+    for (let i = 0; i < n; i++) {
+      const code = value.charCodeAt(i);
+      if (code >= 0x80) return this.bytes(utf8(value));
+      buffer[start + 1 + i] = code;
+    }
+    this.#length = start + 1 + n;
+    return this;
+  }
+
+  /** A copy of what was written. */
+  finish(): Uint8Array<ArrayBuffer> {
+    return this.#buffer.slice(0, this.#length);
+  }
+
+  /** Forgets everything and keeps the buffer. */
+  reset(): void {
+    this.#length = 0;
+  }
+
+  /** What was written from `from` on, without a copy: valid until the next reset. */
+  view(from = 0): Uint8Array<ArrayBuffer> {
+    return this.#buffer.subarray(from, this.#length);
+  }
+
+  /** CRC-32C of what was written. @param previous that of what came before */
+  crc(previous: number): number {
+    return crc32c(this.#buffer, previous, this.#length);
+  }
+}
+
+/** The writer between two calls of {@link encodeWith}: a new buffer costs more than most encodings. */
+let idle: Writer | undefined;
+const IDLE_BYTES_MAX = 256 * 1024;
+
+/** Encodes one value with its writer. */
+export function encodeWith<T>(write: (w: Writer, value: T) => void, value: T): Uint8Array<ArrayBuffer> {
+  const w = idle ?? new Writer();
+  idle = undefined; // `write` may come back here
+  w.reset();
+  write(w, value);
+  if (w.length <= IDLE_BYTES_MAX) idle = w;
+  return w.finish();
+}
+
+/** Reads what {@link Writer} wrote. */
+export class Reader {
+  readonly #bytes: Bytes;
+  readonly #length: number = 0;
+  #at = 0;
+
+  constructor(bytes: Bytes) {
+    this.#bytes = bytes;
+    this.#length = bytes.length;
+  }
+
+  get offset(): number {
+    return this.#at;
+  }
+
+  get done(): boolean {
+    return this.#at >= this.#length;
+  }
+
+  /** Passes over `n` bytes. @returns where they begin */
+  skip(n: number): number {
+    const at = this.#at;
+    if (n < 0 || at + n > this.#length) this.#lack(n);
+    this.#at = at + n;
+    return at;
+  }
+
+  #lack(n: number): never {
+    throw new DecodeError(`need ${n} bytes at offset ${this.#at}, have ${this.#length - this.#at}`);
+  }
+
+  /** Takes the next bytes into {@link FIXED}. */
+  #fixed(width: number): DataView {
+    const bytes = this.#bytes;
+    const at = this.skip(width);
+    for (let i = 0; i < width; i++) FIXED_BYTES[i] = bytes[at + i] ?? 0;
+    return FIXED;
+  }
+
+  u8(): number {
+    return this.#bytes[this.skip(1)] ?? 0;
+  }
+
+  bool(): boolean {
+    return this.u8() !== 0;
+  }
+
+  u32(): number {
+    return this.#fixed(4).getUint32(0, true);
+  }
+
+  f64(): number {
+    return this.#fixed(8).getFloat64(0, true);
+  }
+
+  u64(): bigint {
+    return this.#fixed(8).getBigUint64(0, true);
+  }
+
+  varint(): number {
+    const bytes = this.#bytes;
+    let value = 0;
+    let scale = 1;
+    for (let i = 0; i < 8; i++) {
+      const b = bytes[this.#at] ?? this.#lack(1);
+      this.#at++;
+      value += (b & 0x7f) * scale;
+      if (b < 0x80) {
+        if (value > Number.MAX_SAFE_INTEGER) throw new DecodeError(`varint beyond 2^53 at offset ${this.#at}`);
+        return value;
+      }
+      scale *= 0x80;
+    }
+    throw new DecodeError(`varint too long at offset ${this.#at}`);
+  }
+
+  /** Length-prefixed bytes, as a view into the source. */
+  bytes(): Bytes {
+    return this.raw(this.varint());
+  }
+
+  /** Length-prefixed bytes that outlive the source. */
+  copy(): Bytes {
+    const n = this.varint();
+    return n === 0 ? EMPTY_BYTES : this.#bytes.slice(this.skip(n), this.#at);
+  }
+
+  raw(n: number): Bytes {
+    if (n === 0) return EMPTY_BYTES;
+    const at = this.skip(n);
+    return this.#bytes.subarray(at, at + n);
+  }
+
+  text(): string {
+    return fromUtf8Between(this.#bytes, this.skip(this.varint()), this.#at);
+  }
+}

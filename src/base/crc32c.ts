@@ -1,0 +1,51 @@
+/**
+ * CRC-32C (Castagnoli), the checksum of etcd's write-ahead log records and of its hash calls. Eight bytes a turn
+ * through eight tables ("slicing by 8"): measured 1.5 GB/s against 0.45 GB/s byte by byte on 300-byte records.
+ */
+
+import type { Bytes } from '#base/bytes.ts';
+
+const POLYNOMIAL = 0x82f63b78;
+const SLICES = 8;
+
+/** Table k at 256 * k: the effect of a byte that is followed by k zero bytes. */
+function makeTables(): Int32Array {
+  const tables = new Int32Array(256 * SLICES);
+  for (let n = 0; n < 256; n++) {
+    let c = n;
+    for (let k = 0; k < 8; k++) c = c & 1 ? (c >>> 1) ^ POLYNOMIAL : c >>> 1;
+    tables[n] = c;
+  }
+  for (let i = 256; i < tables.length; i++) {
+    const shorter = tables[i - 256] ?? 0;
+    tables[i] = (shorter >>> 8) ^ (tables[shorter & 0xff] ?? 0);
+  }
+  return tables;
+}
+
+const TABLES = /* @__PURE__ */ makeTables();
+
+/**
+ * @param previous the checksum of what came before, 0 at the start
+ * @param length how many of the bytes count
+ * @returns the checksum of everything up to and with `bytes`, unsigned 32-bit
+ */
+export function crc32c(bytes: Bytes, previous = 0, length = bytes.length): number {
+  let c = ~previous;
+  const whole = length - (length % SLICES);
+  let i = 0;
+  for (; i < whole; i += SLICES) {
+    c ^= (bytes[i] ?? 0) | ((bytes[i + 1] ?? 0) << 8) | ((bytes[i + 2] ?? 0) << 16) | ((bytes[i + 3] ?? 0) << 24);
+    c =
+      (TABLES[1792 + (c & 0xff)] ?? 0) ^
+      (TABLES[1536 + ((c >>> 8) & 0xff)] ?? 0) ^
+      (TABLES[1280 + ((c >>> 16) & 0xff)] ?? 0) ^
+      (TABLES[1024 + (c >>> 24)] ?? 0) ^
+      (TABLES[768 + (bytes[i + 4] ?? 0)] ?? 0) ^
+      (TABLES[512 + (bytes[i + 5] ?? 0)] ?? 0) ^
+      (TABLES[256 + (bytes[i + 6] ?? 0)] ?? 0) ^
+      (TABLES[bytes[i + 7] ?? 0] ?? 0);
+  }
+  for (; i < length; i++) c = (TABLES[(c ^ (bytes[i] ?? 0)) & 0xff] ?? 0) ^ (c >>> 8);
+  return ~c >>> 0;
+}

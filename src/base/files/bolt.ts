@@ -1,0 +1,149 @@
+/**
+ * Reads a database of bbolt, the file in which etcd keeps its data. It is cut into pages: two of them say where the
+ * tree begins (the newer one that is whole counts), the others are branches and leaves of trees, one for each bucket.
+ * Numbers are little endian.
+ */
+
+import type { Bytes } from '#base/bytes.ts';
+
+const MAGIC = 0xed0cdaed;
+const VERSION = 2;
+const PAGE_HEAD = 16;
+/** Of a meta page, behind its head; the checksum follows. */
+const META_BYTES = 56;
+const ELEMENT_BYTES = 16;
+const BUCKET_HEAD = 16;
+const BRANCH = 1;
+const LEAF = 2;
+const IS_BUCKET = 1;
+/** No tree of a file that fits in memory is deeper. */
+const DEPTH_MAX = 32;
+const PAGE_SIZES = [1024, 2048, 4096, 8192, 16_384, 32_768, 65_536];
+
+/** The file is none, or is not whole. */
+export class BoltError extends Error {
+  override readonly name = 'BoltError';
+  readonly kind: 'no-database' | 'cut-off' | 'damaged';
+
+  constructor(kind: BoltError['kind'], message: string) {
+    super(message);
+    this.kind = kind;
+  }
+}
+
+export interface Pair {
+  readonly key: Bytes;
+  readonly value: Bytes;
+}
+
+interface Meta {
+  readonly pageSize: number;
+  readonly root: number;
+  /** Pages that were ever used; those behind are free. */
+  readonly pages: number;
+  readonly transaction: bigint;
+}
+
+/** FNV-1a of 64 bits. */
+function checksum(bytes: Bytes): bigint {
+  let hash = 0xcbf29ce484222325n;
+  for (const byte of bytes) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
+  return hash;
+}
+
+function readMeta(view: DataView, at: number): Meta | undefined {
+  const from = at + PAGE_HEAD;
+  if (from + META_BYTES + 8 > view.byteLength) return undefined;
+  if (view.getUint32(from, true) !== MAGIC || view.getUint32(from + 4, true) !== VERSION) return undefined;
+  const body = new Uint8Array(view.buffer, view.byteOffset + from, META_BYTES);
+  if (checksum(body) !== view.getBigUint64(from + META_BYTES, true)) return undefined;
+  return {
+    pageSize: view.getUint32(from + 8, true),
+    root: Number(view.getBigUint64(from + 16, true)),
+    pages: Number(view.getBigUint64(from + 40, true)),
+    transaction: view.getBigUint64(from + 48, true),
+  };
+}
+
+/** Whether a file begins as a database does. */
+export const looksLikeBolt = (head: Bytes): boolean =>
+  head.length >= PAGE_HEAD + 4 && new DataView(head.buffer, head.byteOffset).getUint32(PAGE_HEAD, true) === MAGIC;
+
+export class BoltFile {
+  readonly #view: DataView;
+  readonly #meta: Meta;
+
+  /** @throws BoltError */
+  constructor(file: Bytes) {
+    this.#view = new DataView(file.buffer, file.byteOffset, file.byteLength);
+    // The second meta page lies behind the first, whose size only a whole one tells.
+    const found = [0, ...PAGE_SIZES].flatMap((at) => {
+      const meta = readMeta(this.#view, at);
+      return meta !== undefined && PAGE_SIZES.includes(meta.pageSize) ? [meta] : [];
+    });
+    const [newest] = found.toSorted((a, b) => Number(b.transaction - a.transaction));
+    if (newest === undefined) {
+      if (looksLikeBolt(file)) throw new BoltError(file.length < 2 * 4096 ? 'cut-off' : 'damaged', 'no meta page is whole');
+      throw new BoltError('no-database', 'no meta page');
+    }
+    if (newest.pages * newest.pageSize > file.length)
+      throw new BoltError('cut-off', `${newest.pages} pages of ${newest.pageSize} bytes, and ${file.length} bytes`);
+    this.#meta = newest;
+  }
+
+  /**
+   * What lies in a bucket, in the order of the keys; nothing if there is none of this name. The bytes are those of the
+   * file.
+   * @throws BoltError
+   */
+  *bucket(name: Bytes): Generator<Pair> {
+    for (const { key, value, isBucket } of this.#walk(this.#meta.root, 0, new Set())) {
+      if (!isBucket || key.length !== name.length || !key.every((byte, i) => byte === name[i])) continue;
+      if (value.length < BUCKET_HEAD) throw new BoltError('damaged', 'a bucket without a head');
+      const root = Number(new DataView(value.buffer, value.byteOffset).getBigUint64(0, true));
+      // A small bucket has its only page with it.
+      const at = root === 0 ? value.byteOffset - this.#view.byteOffset + BUCKET_HEAD : undefined;
+      for (const pair of this.#walk(root, 0, new Set(), at)) if (!pair.isBucket) yield pair;
+      return;
+    }
+  }
+
+  *#walk(page: number, depth: number, seen: Set<number>, within?: number): Generator<Pair & { readonly isBucket: boolean }> {
+    const { pageSize, pages } = this.#meta;
+    if (depth > DEPTH_MAX || page >= pages) throw new BoltError('damaged', `page ${page} at depth ${depth}`);
+    // Only meta pages have checksums. Damaged branches that share a page would make this walk exponential.
+    if (seen.has(page)) throw new BoltError('damaged', `page ${page} is referenced twice`);
+    seen.add(page);
+    const at = within ?? page * pageSize;
+    const flags = this.#u16(at + 8);
+    const count = this.#u16(at + 10);
+    if ((flags & (BRANCH | LEAF)) === 0) throw new BoltError('damaged', `page ${page} is no part of a tree`);
+    for (let i = 0; i < count; i++) {
+      const element = at + PAGE_HEAD + i * ELEMENT_BYTES;
+      if ((flags & BRANCH) !== 0) {
+        yield* this.#walk(this.#u32(element + 8) + this.#u32(element + 12) * 2 ** 32, depth + 1, seen);
+        continue;
+      }
+      const from = element + this.#u32(element + 4);
+      const keyBytes = this.#u32(element + 8);
+      yield {
+        key: this.#bytes(from, keyBytes),
+        value: this.#bytes(from + keyBytes, this.#u32(element + 12)),
+        isBucket: (this.#u32(element) & IS_BUCKET) !== 0,
+      };
+    }
+  }
+
+  #bytes(at: number, length: number): Bytes {
+    if (at + length > this.#view.byteLength) throw new BoltError('damaged', `${length} bytes at ${at}`);
+    return new Uint8Array(this.#view.buffer, this.#view.byteOffset + at, length);
+  }
+
+  #u16(at: number): number {
+    return at + 2 > this.#view.byteLength ? 0 : this.#view.getUint16(at, true);
+  }
+
+  #u32(at: number): number {
+    return at + 4 > this.#view.byteLength ? 0 : this.#view.getUint32(at, true);
+  }
+}

@@ -1,0 +1,135 @@
+/**
+ * What a file is, seen from how it begins and from lines that only one kind has. Nothing is opened, and nothing
+ * changed, before this is known.
+ */
+
+import { decodeText } from '#base/files/text.ts';
+import type { FileProblem } from '#base/files/problem.ts';
+import { unpack } from '#base/files/unpack.ts';
+import { utf8, type Bytes } from '#base/bytes.ts';
+
+/** Kinds that are known and that the page does not open. */
+export type OtherKind =
+  | 'snapshot'
+  | 'simulated-snapshot'
+  | 'history'
+  | 'member-log'
+  | 'configuration'
+  | 'image'
+  | 'archive'
+  | 'document'
+  | 'page'
+  | 'data'
+  | 'binary';
+
+const NAMES: Readonly<Record<OtherKind, string>> = {
+  snapshot: 'an etcd snapshot',
+  'simulated-snapshot': 'a snapshot of a simulated cluster',
+  history: 'a history of operations',
+  'member-log': 'the log of an etcd member',
+  configuration: 'an etcd configuration',
+  image: 'an image',
+  archive: 'an archive',
+  document: 'a PDF document',
+  page: 'a web page',
+  data: 'JSON data, but not a saved run or trace',
+  binary: 'binary data',
+};
+
+/** In English: for terminals and commands. */
+export const kindText = (kind: OtherKind): string => NAMES[kind];
+
+/** `run`: a saved run, a trace with its run, or a link to one. `script`: lines, which are tried as commands. */
+export type GivenFile =
+  | { readonly type: 'run'; readonly text: string }
+  | { readonly type: 'script'; readonly text: string }
+  | { readonly type: 'lesson'; readonly text: string }
+  | { readonly type: 'other'; readonly kind: OtherKind }
+  | { readonly type: 'problem'; readonly problem: FileProblem };
+
+/** How files begin that are no text; the bytes stand at `at`. */
+const MARKS: readonly { readonly kind: OtherKind; readonly at?: number; readonly bytes: Bytes }[] = [
+  { kind: 'simulated-snapshot', bytes: utf8('etcd playground db\n') },
+  // The first page of a bolt database: its meta page has this magic number behind the page's head.
+  { kind: 'snapshot', at: 16, bytes: Uint8Array.of(0xed, 0xda, 0x0c, 0xed) },
+  { kind: 'image', bytes: Uint8Array.of(0x89, 0x50, 0x4e, 0x47) },
+  { kind: 'image', bytes: Uint8Array.of(0xff, 0xd8, 0xff) },
+  { kind: 'image', bytes: utf8('GIF8') },
+  { kind: 'image', at: 8, bytes: utf8('WEBP') },
+  { kind: 'document', bytes: utf8('%PDF') },
+  { kind: 'archive', bytes: Uint8Array.of(0x50, 0x4b, 3, 4) },
+  { kind: 'archive', bytes: Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd) },
+  { kind: 'archive', bytes: Uint8Array.of(0xfd, 0x37, 0x7a, 0x58) },
+  { kind: 'archive', bytes: Uint8Array.of(0x37, 0x7a, 0xbc, 0xaf) },
+  { kind: 'archive', bytes: utf8('BZh') },
+  { kind: 'archive', at: 257, bytes: utf8('ustar') },
+];
+
+/** How a script begins: what its further lines write into files says nothing about it. */
+const SCRIPT =
+  /^(?:\s|#.*\n)*(?:[@&]\S+ +|at \S+ *: *){0,3}(?:play|etcdctl|etcdutl|etcd|curl|export|cat|echo|printf|for|while|if|sleep|mkdir|cd)\s/;
+
+/** A lesson is a scenario whose first word says so. */
+const LESSON = /^(?:\s|#.*\n)*lesson:/;
+
+/** What tells the kind of a text, in its first lines. The first that fits decides. */
+const TEXTS: readonly { readonly kind: OtherKind; readonly looks: RegExp }[] = [
+  { kind: 'image', looks: /^\s*(?:<\?xml[^>]*>\s*)?(?:<!--[^>]*>\s*)*<svg\b/ },
+  { kind: 'page', looks: /^\s*<(?:!doctype|html|\?xml)\b/i },
+  // Operations as Jepsen writes them, EDN maps or the columns of its log, and as JSON.
+  { kind: 'history', looks: /:type +[:"](?:invoke|ok|fail|info)\b/ },
+  { kind: 'history', looks: /(?:^|\s)(?:\d+|:nemesis)\s+:(?:invoke|ok|fail|info)\s+:[\w-]+/m },
+  { kind: 'history', looks: /^(?:INFO|WARN|ERROR|DEBUG) .*\bjepsen\b/m },
+  { kind: 'history', looks: /^[\t ]*(?:\[\s*)?\{(?=[^}]*"(?:type|op|f)" *: *")(?=[^}]*"(?:process|client)" *:)/m },
+  // zap of etcd 3.5, and the older capnslog; in front of either there may be what a journal adds.
+  // The beginning of each line may be cut off; the last is 3.6's console form.
+  { kind: 'member-log', looks: /caller\\?"{1,2} ?: ?\\?"{1,2}[\w-]+\/[\w.-]+\.go:\d+\\?"{1,2},/ },
+  { kind: 'member-log', looks: /\betcd\[\d+\]: |"SYSLOG_IDENTIFIER" ?: ?"etcd"/ },
+  { kind: 'member-log', looks: /\d\d:\d\d:\d\d\.\d+(?:Z|[+-]\d{4})\t(?:debug|info|warn|error|panic|fatal)\t[\w-]+\/[\w.-]+\.go:\d+\t/ },
+  { kind: 'member-log', looks: /\{"level":"(?:debug|info|warn|error|panic|fatal)","ts":/ },
+  { kind: 'member-log', looks: /\d{4}[-/]\d\d[-/]\d\d \d\d:\d\d:\d\d\.\d+ [DINWEC] \| [\w/]+: / },
+  { kind: 'configuration', looks: /^["\t {]*(?:(?:initial|listen|advertise)-[\w-]+|data-dir)"?\s*:/m },
+];
+
+/** Characters at the beginning that tell what a text is. */
+const HEAD = 16 * 1024;
+
+const isMarked = (bytes: Bytes, { at = 0, bytes: mark }: (typeof MARKS)[number]): boolean =>
+  mark.every((byte, i) => bytes[at + i] === byte);
+
+/** Detects a saved run or trace (JSON with its marker) or a link (one word with a `run` parameter). */
+function isRun(text: string): boolean {
+  const trimmed = text.trim();
+  if (trimmed.startsWith('{') && /"etcd-playground (?:run|trace)"/.test(trimmed)) return true;
+  return !/\s/.test(trimmed) && /(?:^|[#&])run=./.test(trimmed);
+}
+
+/** Says what a file is, with its text where it is one that the page opens. */
+export function whatIs(file: Bytes): GivenFile {
+  const unpacked = unpack(file);
+  if (unpacked.type === 'error') return { type: 'problem', problem: unpacked.problem };
+  const { bytes } = unpacked;
+  const marked = MARKS.find((mark) => isMarked(bytes, mark));
+  if (marked !== undefined) return { type: 'other', kind: marked.kind };
+  const decoded = decodeText(bytes);
+  if (decoded.type === 'error')
+    return bytes.subarray(0, HEAD).includes(0) ? { type: 'other', kind: 'binary' } : { type: 'problem', problem: decoded.problem };
+  const { text } = decoded;
+  if (isRun(text)) return { type: 'run', text };
+  const head = text.slice(0, HEAD);
+  if (LESSON.test(head)) return { type: 'lesson', text };
+  if (SCRIPT.test(head)) return { type: 'script', text };
+  const known = TEXTS.find(({ looks }) => looks.test(head));
+  if (known !== undefined) return { type: 'other', kind: known.kind };
+  return isJson(text) ? { type: 'other', kind: 'data' } : { type: 'script', text };
+}
+
+function isJson(text: string): boolean {
+  if (!/^\s*[[{]/.test(text)) return false;
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}

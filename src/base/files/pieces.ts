@@ -1,0 +1,62 @@
+/**
+ * The text of a large file in pieces of whole lines, so that somebody can see how far it is and stop. As `readText`
+ * reads it, but for single bytes that are no UTF-8: in a log they are part of what was logged, and no reason to refuse
+ * the rest.
+ */
+
+import { isGzip } from '#base/files/is-gzip.ts';
+import type { FileProblem } from '#base/files/problem.ts';
+import { decodeText, isWideText, plainText } from '#base/files/text.ts';
+import { unpackPieces } from '#base/files/unpack.ts';
+import { concatBytes, EMPTY_BYTES, fromUtf8, type Bytes } from '#base/bytes.ts';
+
+/** Bytes that are read at a time. */
+const PIECE = 1024 * 1024;
+
+const LINE_END = 0x0a;
+
+function* bytesOf(file: Bytes, max: number): Generator<Bytes, FileProblem | undefined> {
+  if (isGzip(file)) return yield* unpackPieces(file, max);
+  for (let at = 0; at < file.length; at += PIECE) yield file.subarray(at, at + PIECE);
+  return undefined;
+}
+
+/**
+ * The text, piece by piece; at the end, what was wrong with the file.
+ * @param max bytes of the file, and of what a compressed one holds
+ */
+export function* readPieces(file: Bytes, max: number): Generator<string, FileProblem | undefined> {
+  if (file.length === 0) return { type: 'empty' };
+  if (file.length > max) return { type: 'too-large', max, unpacked: false };
+  const source = bytesOf(file, max);
+  let waiting: Bytes[] = [];
+  let [size, isWide, isFirst] = [0, false, true];
+  for (let next = source.next(); ; next = source.next()) {
+    if (next.done === true) {
+      if (next.value !== undefined) return next.value;
+      break;
+    }
+    const piece = next.value;
+    if (isFirst) isWide = isWideText(piece);
+    isFirst = false;
+    waiting.push(piece);
+    size += piece.length;
+    const end = isWide || size < PIECE ? -1 : piece.lastIndexOf(LINE_END);
+    if (end < 0) continue;
+    const rest = piece.slice(end + 1);
+    waiting[waiting.length - 1] = piece.subarray(0, end + 1);
+    yield plainText(fromUtf8(withoutMark(concatBytes(waiting))));
+    waiting = [rest];
+    size = rest.length;
+  }
+  const last = size === 0 ? EMPTY_BYTES : concatBytes(waiting);
+  if (!isWide) yield plainText(fromUtf8(withoutMark(last)));
+  else {
+    const text = decodeText(last);
+    if (text.type === 'error') return text.problem;
+    yield text.text;
+  }
+  return undefined;
+}
+
+const withoutMark = (bytes: Bytes): Bytes => (bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? bytes.subarray(3) : bytes);

@@ -1,0 +1,126 @@
+/**
+ * Bytes → text, for every file that people bring: UTF-8 and UTF-16 with their marks, and the line ends of all systems.
+ * Another code page is told, never guessed: its letters would change without a word.
+ */
+
+import { isGzip } from '#base/files/is-gzip.ts';
+import type { CodePage, FileProblem } from '#base/files/problem.ts';
+import { unpack } from '#base/files/unpack.ts';
+import { fromUtf8, type Bytes } from '#base/bytes.ts';
+
+export type GivenText = { readonly type: 'ok'; readonly text: string } | { readonly type: 'error'; readonly problem: FileProblem };
+
+const failed = (problem: FileProblem): GivenText => ({ type: 'error', problem });
+
+/** The text of a file, compressed or not, its lines ended by `\n` and without the colours of a terminal. */
+export function readText(file: Bytes): GivenText {
+  const unpacked = unpack(file);
+  return unpacked.type === 'error' ? unpacked : decodeText(unpacked.bytes);
+}
+
+/** The text of a file that must not be compressed. */
+export function decodeText(bytes: Bytes): GivenText {
+  if (isGzip(bytes)) return failed({ type: 'compressed' });
+  const decoded = decode(bytes);
+  if (decoded.type === 'error') return decoded;
+  const text = plainText(decoded.text);
+  if (text.trim() === '') return failed({ type: 'empty' });
+  // eslint-disable-next-line no-control-regex
+  const odd = /[\u0000-\u0008\u000e-\u001a\u001c-\u001f\u007f]/.exec(text);
+  return odd === null ? { type: 'ok', text } : failed({ type: 'not-text', line: lineOf(text, odd.index) });
+}
+
+/** Text with its lines ended by `\n` and without the colours of a terminal. */
+// eslint-disable-next-line no-control-regex
+export const plainText = (text: string): string => text.replace(/\r\n?/g, '\n').replace(/\u001b\[[\d;]*m/g, '');
+
+const lineOf = (text: string, at: number): number => text.slice(0, at).split(/\r\n?|\n/).length;
+
+const starts = (bytes: Bytes, ...mark: readonly number[]): boolean => mark.every((byte, i) => bytes[i] === byte);
+
+/** Whether the text is in UTF-16 or UTF-32, seen from how it begins. */
+export const isWideText = (head: Bytes): boolean =>
+  starts(head, 0xff, 0xfe) || starts(head, 0xfe, 0xff) || starts(head, 0, 0, 0xfe, 0xff) || unmarkedUtf16(head) !== undefined;
+
+function decode(bytes: Bytes): GivenText {
+  if (starts(bytes, 0xef, 0xbb, 0xbf)) return fromStrictUtf8(bytes.subarray(3));
+  if (starts(bytes, 0xff, 0xfe, 0, 0) || starts(bytes, 0, 0, 0xfe, 0xff)) return fromUtf32(bytes, bytes[0] === 0xff);
+  if (starts(bytes, 0xff, 0xfe)) return fromUtf16(bytes.subarray(2), true);
+  if (starts(bytes, 0xfe, 0xff)) return fromUtf16(bytes.subarray(2), false);
+  const unmarked = unmarkedUtf16(bytes);
+  return unmarked === undefined ? fromStrictUtf8(bytes) : fromUtf16(bytes, unmarked);
+}
+
+/** UTF-16 without a mark: of western text every other byte is zero. Gives whether the low byte comes first. */
+function unmarkedUtf16(bytes: Bytes): boolean | undefined {
+  const head = bytes.subarray(0, 2 * Math.min(512, Math.floor(bytes.length / 2)));
+  let [even, odd] = [0, 0];
+  for (let i = 0; i < head.length; i += 2) {
+    if (head[i] === 0) even++;
+    if (head[i + 1] === 0) odd++;
+  }
+  const most = 0.4 * (head.length / 2);
+  if (head.length < 4 || Math.max(even, odd) <= most || 8 * Math.min(even, odd) > Math.max(even, odd)) return undefined;
+  return odd > even;
+}
+
+function fromStrictUtf8(bytes: Bytes): GivenText {
+  const text = fromUtf8(bytes);
+  let [byte, character] = [0, 0];
+  // A file may hold the replacement character itself: that is no sign of another code page.
+  if (text.includes('\ufffd'))
+    for (const char of text) {
+      if (char === '\ufffd' && !starts(bytes.subarray(byte), 0xef, 0xbf, 0xbd)) {
+        const line = lineOf(text, character);
+        return failed({ type: 'code-page', line, byte: bytes[byte] ?? 0, codePage: probablePage(bytes, text) });
+      }
+      const code = char.codePointAt(0) ?? 0;
+      byte += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
+      character += char.length;
+    }
+  return { type: 'ok', text };
+}
+
+/**
+ * Chinese text in GB18030 is pairs of bytes of which both are high; western text has single ones.
+ * @param text as it is read by UTF-8
+ */
+function probablePage(bytes: Bytes, text: string): CodePage {
+  const count = (what: RegExp): number => text.match(what)?.length ?? 0;
+  if (count(/[^\p{ASCII}\ufffd]/gu) > count(/\ufffd/g)) return 'utf-8';
+  let [pairs, single] = [0, 0];
+  for (let i = 0; i < bytes.length; i++) {
+    if ((bytes[i] ?? 0) < 0x81) continue;
+    if ((bytes[i + 1] ?? 0) >= 0xa1) {
+      pairs++;
+      i++;
+    } else single++;
+  }
+  return pairs > single ? 'gb18030' : 'western';
+}
+
+function fromUtf16(bytes: Bytes, isLittle: boolean): GivenText {
+  const units = Math.floor(bytes.length / 2);
+  let text = '';
+  for (let from = 0; from < units; from += 4096) {
+    const codes = Array.from({ length: Math.min(4096, units - from) }, (_, i) => {
+      const [a = 0, b = 0] = [bytes[2 * (from + i)], bytes[2 * (from + i) + 1]];
+      return isLittle ? a | (b << 8) : (a << 8) | b;
+    });
+    text += String.fromCharCode(...codes);
+  }
+  // Half a character at the end, or half a pair anywhere: cut off, or no UTF-16.
+  const isWhole = bytes.length % 2 === 0 && !/\p{Surrogate}/u.test(text);
+  return isWhole ? { type: 'ok', text } : failed({ type: 'code-page', line: 1, byte: bytes[0] ?? 0, codePage: 'utf-16' });
+}
+
+function fromUtf32(bytes: Bytes, isLittle: boolean): GivenText {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  let text = '';
+  for (let at = 4; at + 4 <= bytes.length; at += 4) {
+    const code = view.getUint32(at, isLittle);
+    if (code > 0x10ffff) return failed({ type: 'code-page', line: lineOf(text, text.length), byte: bytes[at] ?? 0, codePage: 'utf-32' });
+    text += String.fromCodePoint(code);
+  }
+  return { type: 'ok', text };
+}

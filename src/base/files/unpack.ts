@@ -1,0 +1,85 @@
+/** Files that are compressed by gzip, unpacked as far as a limit allows. */
+
+import { crc32 } from '#base/files/crc32.ts';
+import { isGzip } from '#base/files/is-gzip.ts';
+import { Gunzip } from 'fflate';
+import { FILE_BYTES_MAX, type FileProblem } from '#base/files/problem.ts';
+import { concatBytes, type Bytes } from '#base/bytes.ts';
+
+/**
+ * Bytes that are unpacked at a time: what they may become (a thousand times as much) is held before the limit is looked
+ * at.
+ */
+const CHUNK = 16 * 1024;
+/** A gzip member ends with the CRC-32 and the length of its content. */
+const TRAILER_BYTES = 8;
+
+export type Unpacked = { readonly type: 'ok'; readonly bytes: Bytes } | { readonly type: 'error'; readonly problem: FileProblem };
+
+const failed = (problem: FileProblem): Unpacked => ({ type: 'error', problem });
+
+/** The bytes that a file is about: itself, or what it holds compressed. */
+export function unpack(file: Bytes, max = FILE_BYTES_MAX): Unpacked {
+  if (file.length === 0) return failed({ type: 'empty' });
+  if (file.length > max) return failed({ type: 'too-large', max, unpacked: false });
+  return isGzip(file) ? gunzip(file, max) : { type: 'ok', bytes: file };
+}
+
+function gunzip(file: Bytes, max: number): Unpacked {
+  const parts: Bytes[] = [];
+  const pieces = unpackPieces(file, max);
+  for (let next = pieces.next(); ; next = pieces.next()) {
+    if (next.done !== true) parts.push(next.value);
+    else return next.value === undefined ? { type: 'ok', bytes: concatBytes(parts) } : failed(next.value);
+  }
+}
+
+/** Checks the trailer that ends at `end` against the checksum and length of a member's content. */
+function matchesTrailer(file: Bytes, end: number, crc: number, length: number): boolean {
+  if (end < TRAILER_BYTES) return false;
+  const trailer = new DataView(file.buffer, file.byteOffset + end - TRAILER_BYTES, TRAILER_BYTES);
+  return trailer.getUint32(0, true) === crc && trailer.getUint32(4, true) === length >>> 0;
+}
+
+/** Scripts sometimes append a line ending to a download, which gzip ignores too. */
+function lengthWithoutLineEnd(file: Bytes): number {
+  if (file.at(-1) !== 0x0a) return file.length;
+  return file.length - (file.at(-2) === 0x0d ? 2 : 1);
+}
+
+/**
+ * Decompresses a gzip file piece by piece and returns the problem with it, if any. Checksums follow the data, so
+ * callers must read to the end before they trust any piece.
+ */
+export function* unpackPieces(file: Bytes, max: number): Generator<Bytes, FileProblem | undefined> {
+  let parts: Bytes[] = [];
+  let size = 0;
+  let isWhole = false;
+  // fflate skips the trailers. A file may consist of several members (`cat a.gz b.gz`), each with its own trailer.
+  let member = { crc: 0, length: 0 };
+  let isIntact = true;
+  const endsAt = (end: number): boolean => matchesTrailer(file, end, member.crc, member.length);
+  const stream = new Gunzip((chunk, final) => {
+    size += chunk.length;
+    isWhole = final;
+    member = { crc: crc32(chunk, member.crc), length: member.length + chunk.length };
+    if (size <= max) parts.push(chunk);
+  });
+  stream.onmember = (start) => {
+    isIntact &&= endsAt(start);
+    member = { crc: 0, length: 0 };
+  };
+  for (let at = 0; at < file.length; at += CHUNK) {
+    try {
+      stream.push(file.slice(at, at + CHUNK), at + CHUNK >= file.length);
+    } catch {
+      return { type: 'damaged-gzip' };
+    }
+    if (!isIntact) return { type: 'damaged-gzip' };
+    if (size > max) return { type: 'too-large', max, unpacked: true };
+    yield* parts;
+    parts = [];
+  }
+  if (!isWhole || !(endsAt(file.length) || endsAt(lengthWithoutLineEnd(file)))) return { type: 'damaged-gzip' };
+  return size === 0 ? { type: 'empty' } : undefined;
+}

@@ -1,0 +1,47 @@
+/** Certificates and keys out of the files that a flag names, and what Go says of files that do not fit. */
+
+import { certificateIn, isCertificateBlock, isKeyBlock, keyIn, pemBlocks, publicKeyOf, type Certificate } from '#base/tls/certificate.ts';
+
+export type Loaded<T> = { readonly type: 'ok'; readonly value: T } | { readonly type: 'error'; readonly message: string };
+
+const problem = (message: string): { readonly type: 'error'; readonly message: string } => ({ type: 'error', message });
+
+/** What `--cacert` and `--trusted-ca-file` name. A text without any certificate is nobody that could be trusted. */
+export function readAuthorities(text: string): Loaded<readonly Certificate[]> {
+  const found: Certificate[] = [];
+  for (const block of pemBlocks(text)) {
+    const certificate = certificateIn(block);
+    if (certificate === undefined) return problem(isKeyBlock(block) ? 'x509: malformed tbs certificate' : 'x509: malformed certificate');
+    found.push(certificate);
+  }
+  return { type: 'ok', value: found };
+}
+
+/** A certificate and its key (Go's X509KeyPair). */
+export function readPair(certificateFile: string, keyFile: string): Loaded<Certificate> {
+  const blocks = pemBlocks(certificateFile);
+  const first = blocks.find(isCertificateBlock);
+  if (first === undefined) {
+    if (blocks.length === 0) return problem('tls: failed to find any PEM data in certificate input');
+    return problem(
+      blocks.some(isKeyBlock)
+        ? 'tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched'
+        : 'tls: failed to find "CERTIFICATE" PEM block in certificate input',
+    );
+  }
+  const keys = pemBlocks(keyFile);
+  const keyBlock = keys.find(isKeyBlock);
+  if (keyBlock === undefined)
+    return problem(
+      keys.length === 0
+        ? 'tls: failed to find any PEM data in key input'
+        : 'tls: found a certificate rather than a key in the PEM for the private key',
+    );
+  const certificate = certificateIn(first);
+  if (certificate === undefined) return problem('x509: malformed certificate');
+  const key = keyIn(keyBlock);
+  if (key === undefined) return problem('tls: failed to parse private key');
+  return publicKeyOf(key) === certificate.publicKey
+    ? { type: 'ok', value: certificate }
+    : problem('tls: private key does not match public key');
+}

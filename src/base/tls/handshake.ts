@@ -1,0 +1,119 @@
+/** How a connection with TLS begins, or does not: what either side finds of the other, and what each says of it. */
+
+import type { Certificate } from '#base/tls/certificate.ts';
+import { curlText, goProblem, goText, openSslProblem, type CertificateProblem } from '#base/tls/verify.ts';
+
+/** Which library speaks, for its words: that of etcd 3.4, that of later ones, curl's. */
+export type TlsLibrary = 'go-1.19' | 'go' | 'openssl';
+
+/** Who connects. */
+export interface TlsClient {
+  readonly library: TlsLibrary;
+  readonly authorities: readonly Certificate[];
+  readonly certificate: Certificate | undefined;
+  /** It believes everybody. */
+  readonly isTrusting: boolean;
+  /** Whom it wants to reach. */
+  readonly host: string;
+  /** Unix seconds, by its own clock. */
+  readonly now: number;
+}
+
+/** Who is connected to. */
+export interface TlsServer {
+  readonly library: Exclude<TlsLibrary, 'openssl'>;
+  /** A text says why it has none. */
+  readonly certificate: Certificate | string;
+  /** Clients must show a certificate of one of these; undefined: they need none. */
+  readonly authorities: readonly Certificate[] | undefined;
+  readonly now: number;
+}
+
+/** What a client says of a connection that did not come about. */
+export type ConnectionFailure = {
+  readonly message: string;
+  /** curl's exit code; 0 for others. */
+  readonly code: number;
+};
+
+export type Handshake =
+  | { readonly type: 'ok'; readonly client: Certificate | undefined }
+  /** `server` is what it logs, '' if nothing. */
+  | { readonly type: 'failed'; readonly client: ConnectionFailure; readonly server: string };
+
+/** A fatal alert, as each side names it. */
+interface Alert {
+  readonly go: string;
+  /** Code and name of OpenSSL's error. */
+  readonly openssl: string;
+}
+
+const OPENSSL = 'OpenSSL/3.0.19';
+const CERTIFICATE_REQUIRED: Alert = { go: 'certificate required', openssl: '0A00045C:SSL routines::tlsv13 alert certificate required' };
+const BAD_CERTIFICATE: Alert = { go: 'bad certificate', openssl: '0A000412:SSL routines::sslv3 alert bad certificate' };
+const EXPIRED: Alert = { go: 'expired certificate', openssl: '0A000415:SSL routines::sslv3 alert certificate expired' };
+const UNKNOWN_AUTHORITY: Alert = { go: 'unknown certificate authority', openssl: '0A000418:SSL routines::tlsv1 alert unknown ca' };
+const INTERNAL_ERROR: Alert = { go: 'internal error', openssl: '0A000438:SSL routines::tlsv1 alert internal error' };
+
+const ALERTS: Readonly<Record<CertificateProblem['type'], Alert>> = {
+  expired: EXPIRED,
+  early: EXPIRED,
+  'unknown-authority': UNKNOWN_AUTHORITY,
+  name: BAD_CERTIFICATE,
+  usage: BAD_CERTIFICATE,
+};
+
+const goFailure = (message: string): ConnectionFailure => ({ message, code: 0 });
+
+/** The server's alert, which a client of TLS 1.3 reads where it awaits the first answer. */
+const alerted = (client: TlsClient, { go, openssl }: Alert): ConnectionFailure =>
+  client.library === 'openssl'
+    ? { message: `OpenSSL SSL_read: ${OPENSSL}: error:${openssl}, errno 0`, code: 56 }
+    : goFailure(`error reading server preface: remote error: tls: ${go}`);
+
+/** The client does not believe the server. */
+function clientRefuses(client: TlsClient, problem: CertificateProblem): Handshake {
+  if (client.library === 'openssl') {
+    const server = problem.type === 'name' ? '' : 'local error: tls: bad record MAC';
+    return { type: 'failed', client: { message: curlText(problem), code: 60 }, server };
+  }
+  const prefix = client.library === 'go' ? 'tls: failed to verify certificate: ' : '';
+  const message = `transport: authentication handshake failed: ${prefix}${goText(problem)}`;
+  return { type: 'failed', client: goFailure(message), server: 'remote error: tls: bad certificate' };
+}
+
+function serverRefuses(client: TlsClient, server: TlsServer, problem: CertificateProblem): Handshake {
+  const what = server.library === 'go' ? 'certificate' : 'client certificate';
+  return { type: 'failed', client: alerted(client, ALERTS[problem.type]), server: `tls: failed to verify ${what}: ${goText(problem)}` };
+}
+
+/** Both sides speak TLS. */
+export function shakeHands(client: TlsClient, server: TlsServer): Handshake {
+  if (typeof server.certificate === 'string') {
+    const failure =
+      client.library === 'openssl'
+        ? { message: `${OPENSSL}: error:${INTERNAL_ERROR.openssl}`, code: 35 }
+        : goFailure(`transport: authentication handshake failed: remote error: tls: ${INTERNAL_ERROR.go}`);
+    return { type: 'failed', client: failure, server: server.certificate };
+  }
+  const find = client.library === 'openssl' ? openSslProblem : goProblem;
+  const doubt = client.isTrusting ? undefined : find(server.certificate, client);
+  if (doubt !== undefined) return clientRefuses(client, doubt);
+  if (server.authorities === undefined) return { type: 'ok', client: client.certificate };
+  if (client.certificate === undefined)
+    return { type: 'failed', client: alerted(client, CERTIFICATE_REQUIRED), server: "tls: client didn't provide a certificate" };
+  const { authorities, now } = server;
+  const problem = goProblem(client.certificate, { authorities, now, host: undefined });
+  return problem === undefined ? { type: 'ok', client: client.certificate } : serverRefuses(client, server, problem);
+}
+
+/** TLS to a port that speaks plain HTTP: it closes the connection. @param address `host:port` */
+export const atPlainPort = (library: TlsLibrary, address: string): ConnectionFailure =>
+  library === 'openssl'
+    ? { message: `OpenSSL SSL_connect: SSL_ERROR_SYSCALL in connection to ${address} `, code: 35 }
+    : goFailure('transport: authentication handshake failed: EOF');
+
+/** Plain HTTP to a port that speaks TLS: it closes the connection, which curl has words of its own for. */
+export const AT_TLS_PORT: ConnectionFailure = { message: 'error reading server preface: EOF', code: 52 };
+/** What the port says of it. */
+export const NO_HANDSHAKE = 'tls: first record does not look like a TLS handshake';

@@ -1,0 +1,135 @@
+/**
+ * Whether a certificate is to be believed, and what Go and OpenSSL say if it is not. They look at the same things in
+ * another order.
+ */
+
+import { civilDate } from '#base/calendar.ts';
+import { goQuote } from '#base/text/go-quote.ts';
+import type { Certificate, Name } from '#base/tls/certificate.ts';
+import { isAddress } from '#base/tls/issue.ts';
+
+/** What is asked of a certificate. */
+export interface Demand {
+  readonly authorities: readonly Certificate[];
+  /** Unix seconds. */
+  readonly now: number;
+  /** Whom a server claims to be; undefined of a client. */
+  readonly host: string | undefined;
+}
+
+export type CertificateProblem =
+  | { readonly type: 'expired' | 'early'; readonly certificate: Certificate; readonly now: number }
+  | { readonly type: 'name'; readonly certificate: Certificate; readonly host: string }
+  /** `namesake`: an authority with the right name and another key. */
+  | { readonly type: 'unknown-authority'; readonly isSelfSigned: boolean; readonly namesake: string | undefined }
+  | { readonly type: 'usage' };
+
+const SECONDS_PER_DAY = 86_400;
+
+function timeProblem(certificate: Certificate, now: number): CertificateProblem | undefined {
+  if (now < certificate.notBefore) return { type: 'early', certificate, now };
+  return now > certificate.notAfter ? { type: 'expired', certificate, now } : undefined;
+}
+
+const sameName = (a: Name, b: Name): boolean => a.common === b.common && a.organization === b.organization;
+
+/** Its authority must be known and valid itself. Chains have no links between here. */
+function trustProblem(certificate: Certificate, { authorities, now }: Demand): CertificateProblem | undefined {
+  const signer = authorities.find((one) => one.publicKey === certificate.signedBy);
+  if (signer !== undefined) return timeProblem(signer, now);
+  const namesake = authorities.find((one) => one.isAuthority && sameName(one.subject, certificate.issuer));
+  const isSelfSigned = certificate.publicKey === certificate.signedBy;
+  return { type: 'unknown-authority', isSelfSigned, namesake: namesake?.subject.common };
+}
+
+/** `*.example.com` is one more word before the rest. */
+const matches = (pattern: string, host: string): boolean =>
+  pattern.startsWith('*.') ? host.replace(/^[^.]+/, '*') === pattern : pattern.toLowerCase() === host.toLowerCase();
+
+function nameProblem(certificate: Certificate, host: string | undefined): CertificateProblem | undefined {
+  if (host === undefined) return undefined;
+  const isMeant = isAddress(host) ? certificate.addresses.includes(host) : certificate.dnsNames.some((name) => matches(name, host));
+  return isMeant ? undefined : { type: 'name', certificate, host };
+}
+
+const usageProblem = ({ forServers, forClients }: Certificate, { host }: Demand): CertificateProblem | undefined =>
+  (host === undefined ? forClients : forServers) ? undefined : { type: 'usage' };
+
+/** The first thing that Go finds wrong. */
+export const goProblem = (certificate: Certificate, demand: Demand): CertificateProblem | undefined =>
+  timeProblem(certificate, demand.now) ??
+  nameProblem(certificate, demand.host) ??
+  trustProblem(certificate, demand) ??
+  usageProblem(certificate, demand);
+
+/** The first thing that OpenSSL finds wrong, and curl after it, who takes the common name where there are no others. */
+export function openSslProblem(certificate: Certificate, demand: Demand): CertificateProblem | undefined {
+  const { dnsNames, addresses, subject } = certificate;
+  const isOldStyle = dnsNames.length + addresses.length === 0 && subject.common === demand.host;
+  return (
+    trustProblem(certificate, demand) ??
+    timeProblem(certificate, demand.now) ??
+    (isOldStyle ? undefined : nameProblem(certificate, demand.host)) ??
+    usageProblem(certificate, demand)
+  );
+}
+
+const two = (n: number): string => String(n).padStart(2, '0');
+
+/** `2024-01-31T12:00:00Z`. */
+export function rfc3339(seconds: number): string {
+  const { year, month, day } = civilDate(Math.floor(seconds / SECONDS_PER_DAY));
+  const time = ((seconds % SECONDS_PER_DAY) + SECONDS_PER_DAY) % SECONDS_PER_DAY;
+  return `${year}-${two(month)}-${two(day)}T${two(Math.floor(time / 3600))}:${two(Math.floor(time / 60) % 60)}:${two(time % 60)}Z`;
+}
+
+function nameText({ dnsNames, addresses, subject }: Certificate, host: string): string {
+  if (dnsNames.length + addresses.length === 0 && subject.common === host)
+    return 'certificate relies on legacy Common Name field, use SANs instead';
+  if (isAddress(host) && addresses.length === 0) return `cannot validate certificate for ${host} because it doesn't contain any IP SANs`;
+  const valid = (isAddress(host) ? addresses : dnsNames).join(', ');
+  return valid === ''
+    ? `certificate is not valid for any names, but wanted to match ${host}`
+    : `certificate is valid for ${valid}, not ${host}`;
+}
+
+/** In the words of Go's crypto/x509. */
+export function goText(problem: CertificateProblem): string {
+  switch (problem.type) {
+    case 'expired':
+    case 'early': {
+      const { certificate, now } = problem;
+      const limit = problem.type === 'expired' ? `after ${rfc3339(certificate.notAfter)}` : `before ${rfc3339(certificate.notBefore)}`;
+      return `x509: certificate has expired or is not yet valid: current time ${rfc3339(now)} is ${limit}`;
+    }
+    case 'name':
+      return `x509: ${nameText(problem.certificate, problem.host)}`;
+    case 'unknown-authority': {
+      const { namesake } = problem;
+      const hint = `(possibly because of "crypto/rsa: verification error" while trying to verify candidate authority certificate ${goQuote(namesake ?? '')})`;
+      return `x509: certificate signed by unknown authority${namesake === undefined ? '' : ` ${hint}`}`;
+    }
+    case 'usage':
+      return 'x509: certificate specifies an incompatible key usage';
+  }
+}
+
+/** In curl's words. */
+export function curlText(problem: CertificateProblem): string {
+  switch (problem.type) {
+    case 'expired':
+      return 'SSL certificate problem: certificate has expired';
+    case 'early':
+      return 'SSL certificate problem: certificate is not yet valid';
+    case 'name': {
+      const { certificate, host } = problem;
+      return certificate.dnsNames.length + certificate.addresses.length === 0
+        ? `SSL: certificate subject name '${certificate.subject.common}' does not match target host name '${host}'`
+        : `SSL: no alternative certificate subject name matches target host name '${host}'`;
+    }
+    case 'unknown-authority':
+      return `SSL certificate problem: ${problem.isSelfSigned ? 'self-signed certificate' : 'unable to get local issuer certificate'}`;
+    case 'usage':
+      return 'SSL certificate problem: unsuitable certificate purpose';
+  }
+}

@@ -1,0 +1,38 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { bytesOfText, concatBytes, fromUtf8, textOfBytes, utf8 } from '#base/bytes.ts';
+
+it('text is encoded as TextEncoder does, lone surrogates too, and comes back', () => {
+  fc.assert(
+    fc.property(
+      fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: 'grapheme' }), fc.stringMatching(/^[\ud800-\udfffa-z\u00e9]*$/)),
+      (text) => {
+        const bytes = utf8(text);
+        expect(bytes).toEqual(new TextEncoder().encode(text));
+        expect(bytes.buffer.byteLength).toBe(bytes.length);
+        expect(fromUtf8(bytes)).toBe(new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes));
+      },
+    ),
+  );
+});
+
+it('a text longer than what is decoded at once comes back, also where a character lies across', () => {
+  for (const first of ['', 'a', 'ab']) {
+    const text = first + '\u{1f600}é成'.repeat(5000);
+    expect(fromUtf8(utf8(text))).toBe(text);
+    expect(fromUtf8(utf8(text).subarray(0, -1))).toBe(`${text.slice(0, -1)}\ufffd\ufffd`);
+  }
+});
+
+it('any bytes come back from their text, also from pieces of it, and text is what it always was', () => {
+  fc.assert(
+    fc.property(fc.uint8Array({ maxLength: 40 }), fc.string({ unit: 'grapheme' }), fc.nat(60), (strange, text, cut) => {
+      const bytes = concatBytes([strange, utf8(text), strange]);
+      expect(bytesOfText(textOfBytes(bytes))).toEqual(bytes);
+      expect(bytesOfText(textOfBytes(bytes.subarray(0, cut)) + textOfBytes(bytes.subarray(cut)))).toEqual(bytes);
+      expect(textOfBytes(utf8(text))).toBe(text);
+    }),
+  );
+  const long = new Uint8Array(20_000).map((_, i) => (i * 37) & 255);
+  expect(bytesOfText(textOfBytes(long))).toEqual(long);
+});

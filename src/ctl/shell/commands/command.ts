@@ -1,7 +1,0 @@
-/** A command that is part of the shell. */
-
-import type { Frame } from '#ctl/shell/frame.ts';
-import type { Task } from '#ctl/shell/task.ts';
-
-/** Gives the exit code. @param name the word that it was called by */
-export type ShellCommand = <W>(frame: Frame<W>, args: readonly string[], name: string) => Task<number, W>;

@@ -1,0 +1,235 @@
+/**
+ * From JSON to messages as the gateway of etcd 3.6 reads them (grpc-gateway v2 with protojson): a field may be named
+ * once, a value of another kind is refused with its place, unknown fields and unknown names of enums are passed over.
+ */
+
+import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
+import { goQuote } from '#base/text/go-quote.ts';
+import { fromBase64 } from '#base/text/base64.ts';
+import { ENUMS, MESSAGES } from '#etcd/api/gen/schema.ts';
+import { zeroMessage, type DecodeResult, type Message } from '#etcd/api/json/decode.ts';
+import { scanJson } from '#etcd/api/json/scan.ts';
+import type { FieldSchema } from '#etcd/api/schema.ts';
+
+/**
+ * protobuf for Go puts a plain blank here or one that does not break, as the build has it; those of Debian have the
+ * latter.
+ */
+const PREFIX = 'proto:\u00a0';
+const PLAIN_PREFIX = 'proto: ';
+
+/** Thrown within this file only. */
+class Refusal extends Error {}
+
+/** A piece of JSON as it is written, and where. */
+interface Token {
+  readonly raw: string;
+  readonly at: number;
+}
+
+const TOKEN = /"(?:[^"\\]|\\.)*"|[{}[\]]|[^\s{}[\]:,"]+/gy;
+const BETWEEN = /[\s:,]*/gy;
+
+/** The tokens of the first value of a text that was found to be JSON, without `:` and `,`. */
+class Tokens {
+  readonly #text: string;
+  #next: Token;
+  #at = 0;
+
+  constructor(text: string) {
+    this.#text = text;
+    this.#next = this.#scan();
+  }
+
+  #scan(): Token {
+    BETWEEN.lastIndex = this.#at;
+    BETWEEN.exec(this.#text);
+    const at = Math.max(this.#at, BETWEEN.lastIndex);
+    TOKEN.lastIndex = at;
+    const raw = TOKEN.exec(this.#text)?.[0] ?? '';
+    this.#at = at + raw.length;
+    return { raw, at };
+  }
+
+  get peek(): Token {
+    return this.#next;
+  }
+
+  /** @throws Refusal for a text with half a character */
+  take(): Token {
+    const token = this.#next;
+    if (token.raw.includes('\\u')) this.#checkHalves(token);
+    this.#next = this.#scan();
+    return token;
+  }
+
+  /**
+   * The other half must follow at once. What is looked at there are six bytes, whether they belong to the text or not.
+   */
+  #checkHalves({ raw, at }: Token): void {
+    for (let i = 1; i < raw.length - 1; i++) {
+      if (raw[i] !== '\\') continue;
+      i++;
+      if (raw[i] !== 'u') continue;
+      const first = Number.parseInt(raw.slice(i + 1, i + 5), 16);
+      i += 4;
+      if (first < 0xd800 || first > 0xdfff) continue;
+      const next = utf8(this.#text.slice(at + i + 1, at + i + 7)).subarray(0, 6);
+      if (next.length < 6) throw new Refusal(`${PREFIX}unexpected EOF`);
+      const text = fromUtf8(next);
+      const isPair = first < 0xdc00 && /^\\u[dD][c-fC-F]/.test(text);
+      if (!isPair) throw new Refusal(`${PREFIX}syntax error (${this.place(at)}): invalid escape code ${goQuote(text)} in string`);
+      i += 6;
+    }
+  }
+
+  /** Passes over one value. */
+  skip(): void {
+    let depth = 0;
+    do {
+      const { raw } = this.take();
+      if (raw === '{' || raw === '[') depth++;
+      else if (raw === '}' || raw === ']') depth--;
+    } while (depth > 0);
+  }
+
+  /** `line 1:9`, characters counted from the value's own beginning. */
+  place(at: number): string {
+    const before = this.#text.slice(0, at).split('\n');
+    return `line ${before.length}:${[...(before.at(-1) ?? '')].length + 1}`;
+  }
+
+  unexpected({ raw, at }: Token): never {
+    throw new Refusal(`${PREFIX}syntax error (${this.place(at)}): unexpected token ${raw}`);
+  }
+}
+
+/**
+ * Reads a request.
+ * @param type full message name, such as `etcdserverpb.PutRequest`
+ * @param text an empty one is the empty message
+ * @param isSpaced whether the build is one that writes its JSON with blanks
+ */
+export function messageFromProtoJson(type: string, text: string, isSpaced: boolean): DecodeResult {
+  const scanned = scanJson(text);
+  if (scanned.type === 'error') return scanned.message === 'EOF' ? { type: 'ok', message: zeroMessage(type) } : scanned;
+  try {
+    return { type: 'ok', message: readMessage(type, new Tokens(text.trimStart())) };
+  } catch (error) {
+    if (error instanceof Refusal) return { type: 'error', message: isSpaced ? error.message : error.message.replace(PREFIX, PLAIN_PREFIX) };
+    throw error;
+  }
+}
+
+const textOf = (token: Token): string => String(JSON.parse(token.raw));
+
+function readMessage(type: string, tokens: Tokens): Message {
+  const out = zeroMessage(type);
+  const open = tokens.take();
+  if (open.raw !== '{') tokens.unexpected(open);
+  const seen = new Set<string>();
+  for (;;) {
+    const token = tokens.take();
+    if (token.raw === '}') return out;
+    const name = textOf(token);
+    const field = MESSAGES[type]?.find((one) => one.prop === name || one.name === name);
+    if (field === undefined) {
+      tokens.skip();
+      continue;
+    }
+    if (seen.has(field.name)) throw new Refusal(`${PREFIX}(${tokens.place(token.at)}): duplicate field ${token.raw}`);
+    seen.add(field.name);
+    if (tokens.peek.raw === 'null') tokens.take();
+    else if (field.repeated === true) out[field.prop] = readList(field, tokens);
+    else if (field.oneof === undefined) out[field.prop] = readValue(field, tokens) ?? out[field.prop];
+    else {
+      if (out[field.oneof] !== undefined)
+        throw new Refusal(
+          `${PREFIX}(${tokens.place(token.at)}): error parsing ${token.raw}, oneof ${type}.${snake(field.oneof)} is already set`,
+        );
+      out[field.oneof] = { type: field.prop, value: readValue(field, tokens) };
+    }
+  }
+}
+
+const snake = (name: string): string => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+
+function readList(field: FieldSchema, tokens: Tokens): readonly unknown[] {
+  const open = tokens.take();
+  if (open.raw !== '[') tokens.unexpected(open);
+  const items: unknown[] = [];
+  while (tokens.peek.raw !== ']') {
+    const item = readValue(field, tokens);
+    if (item !== undefined) items.push(item);
+  }
+  tokens.take();
+  return items;
+}
+
+/** @returns undefined for the unknown name of an enum, which counts as not said */
+function readValue(field: FieldSchema, tokens: Tokens): unknown {
+  if (field.kind === 'message') return readMessage(field.type ?? '', tokens);
+  const token = tokens.take();
+  const value = readScalar(field, token);
+  if (value === REFUSED)
+    throw new Refusal(`${PREFIX}(${tokens.place(token.at)}): invalid value for ${field.kind} field ${field.prop}: ${token.raw}`);
+  return value;
+}
+
+const REFUSED = Symbol('refused');
+
+function readScalar(field: FieldSchema, token: Token): unknown {
+  const isText = token.raw.startsWith('"');
+  switch (field.kind) {
+    case 'bool':
+      return token.raw === 'true' ? true : token.raw === 'false' ? false : REFUSED;
+    case 'string':
+      return isText ? textOf(token) : REFUSED;
+    case 'bytes':
+      return isText ? readBytes(textOf(token)) : REFUSED;
+    case 'int64':
+      return readInteger(token, -(2n ** 63n), 2n ** 63n - 1n);
+    case 'uint64':
+      return readInteger(token, 0n, 2n ** 64n - 1n);
+    case 'uint32':
+      return numberOr(readInteger(token, 0n, 2n ** 32n - 1n));
+    case 'enum':
+      return isText ? ENUMS[field.type ?? '']?.[textOf(token)] : numberOr(readInteger(token, -(2n ** 31n), 2n ** 31n - 1n));
+    case 'message':
+      return REFUSED;
+  }
+}
+
+const numberOr = (value: bigint | typeof REFUSED): number | typeof REFUSED => (value === REFUSED ? REFUSED : Number(value));
+
+/**
+ * Both alphabets are read, with and without padding: a length of whole fours has it. Line breaks are passed over, and
+ * count in that length.
+ */
+function readBytes(text: string): unknown {
+  if (text === '') return EMPTY_BYTES;
+  const standard = /[-_]/.test(text) ? (/[+/]/.test(text) ? '!' : text.replaceAll('-', '+').replaceAll('_', '/')) : text;
+  const isPadded = text.length % 4 === 0;
+  if (!isPadded && standard.includes('=')) return REFUSED;
+  const bare = standard.replace(/[\r\n]/g, '');
+  const decoded = fromBase64(isPadded ? standard : bare.padEnd(Math.ceil(bare.length / 4) * 4, '='));
+  return decoded.type === 'ok' ? decoded.bytes : REFUSED;
+}
+
+const NUMBER = /^(-?)(0|[1-9]\d*)(?:\.(\d+))?(?:[eE]([-+]?\d+))?$/;
+/** No integer of a message has more digits. */
+const EXPONENT_MAX = 20;
+
+/** A number, or one in quotes, that is whole however it is written: `1e3` and `5.0` are. */
+function readInteger(token: Token, low: bigint, high: bigint): bigint | typeof REFUSED {
+  const match = NUMBER.exec(token.raw.startsWith('"') ? textOf(token) : token.raw);
+  if (match === null) return REFUSED;
+  const [, sign = '', whole = '', fraction = '', power = '0'] = match;
+  const digits = `${whole}${fraction}`.replace(/^0+(?=\d)/, '');
+  const shift = Number(power) - fraction.length;
+  if (/^0+$/.test(digits)) return 0n;
+  const isWhole = shift >= 0 || /^0+$/.test(digits.slice(shift));
+  if (!isWhole || shift > EXPONENT_MAX || digits.length + shift <= 0) return REFUSED;
+  const value = BigInt(`${sign}${shift >= 0 ? digits.padEnd(digits.length + shift, '0') : digits.slice(0, shift)}`);
+  return value < low || value > high ? REFUSED : value;
+}

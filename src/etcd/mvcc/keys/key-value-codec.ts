@@ -1,0 +1,89 @@
+/**
+ * The protobuf form of a stored KeyValue as etcd's backend holds it (fields: 1 key, 2 create_revision, 3 mod_revision,
+ * 4 version, 5 value, 6 lease; zero fields absent), because hashes and the size of the database depend on its bytes.
+ */
+
+import type { Bytes } from '#base/bytes.ts';
+import { encodeWith, type Writer } from '#base/codec.ts';
+import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
+
+/** Bytes of a backend key: 8 of main, `_`, 8 of sub. */
+export const REVISION_BYTES = 17;
+
+const varintBytes = (value: number): number => {
+  let n = 1;
+  for (let v = value; v >= 0x80; v = Math.floor(v / 0x80)) n++;
+  return n;
+};
+
+const numberField = (value: number): number => (value === 0 ? 0 : 1 + varintBytes(value));
+const bytesField = ({ length }: Bytes): number => numberField(length) + length;
+
+function leaseField(lease: bigint): number {
+  if (lease === 0n) return 0;
+  let n = 2;
+  for (let v = BigInt.asUintN(64, lease); v >= 0x80n; v >>= 7n) n++;
+  return n;
+}
+
+/** Length of {@link encodeKeyValue}'s bytes. */
+export function keyValueSize(kv: StoredRevision): number {
+  if (kv.tombstone) return bytesField(kv.key);
+  return (
+    bytesField(kv.key) +
+    numberField(kv.createRevision) +
+    numberField(kv.modRevision) +
+    numberField(kv.version) +
+    bytesField(kv.value) +
+    leaseField(kv.lease)
+  );
+}
+
+function writeKeyValue(w: Writer, kv: StoredRevision): void {
+  if (kv.key.length > 0) w.u8(0x0a).bytes(kv.key);
+  if (kv.tombstone) return;
+  if (kv.createRevision !== 0) w.u8(0x10).varint(kv.createRevision);
+  if (kv.modRevision !== 0) w.u8(0x18).varint(kv.modRevision);
+  if (kv.version !== 0) w.u8(0x20).varint(kv.version);
+  if (kv.value.length > 0) w.u8(0x2a).bytes(kv.value);
+  if (kv.lease === 0n) return;
+  w.u8(0x30);
+  let v = BigInt.asUintN(64, kv.lease);
+  for (; v >= 0x80n; v >>= 7n) w.u8(Number(v & 0x7fn) | 0x80);
+  w.u8(Number(v));
+}
+
+/** A change as stored. A tombstone holds only its key. */
+export const encodeKeyValue = (kv: StoredRevision): Bytes => encodeWith(writeKeyValue, kv);
+
+/** Used again: a view of a new small array moves its bytes out of the heap, which costs more than the rest. */
+const REVISION = new Uint8Array(REVISION_BYTES);
+const REVISION_VIEW = new DataView(REVISION.buffer);
+
+/** Valid until the next call. */
+function revisionBytes(main: number, sub: number): Bytes {
+  REVISION_VIEW.setUint32(0, Math.floor(main / 2 ** 32));
+  REVISION_VIEW.setUint32(4, main);
+  REVISION_VIEW.setUint8(8, 0x5f);
+  REVISION_VIEW.setUint32(9, Math.floor(sub / 2 ** 32));
+  REVISION_VIEW.setUint32(13, sub);
+  return REVISION;
+}
+
+/** A revision as 17 bytes: main and sub big-endian around `_`. */
+export const encodeRevision = (main: number, sub: number): Bytes => revisionBytes(main, sub).slice();
+
+function writeBackendKey(w: Writer, change: StoredRevision): void {
+  w.raw(revisionBytes(change.modRevision, change.sub));
+  if (change.tombstone) w.u8(0x74);
+}
+
+/** The backend key of a change: its revision, and a `t` behind that of a tombstone. */
+export const encodeBackendKey = (change: StoredRevision): Bytes => encodeWith(writeBackendKey, change);
+
+/** Makes `w` hold just what hashes count of a change: its backend key, then its stored form. */
+export function setPair(w: Writer, change: StoredRevision): void {
+  w.reset();
+  writeBackendKey(w, change);
+  writeKeyValue(w, change);
+}

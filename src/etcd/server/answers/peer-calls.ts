@@ -1,0 +1,63 @@
+/** Answers to calls that came by HTTP to the peer port: promotions and questions about leases. */
+
+import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
+import { LeaseKeepAliveResponse, LeaseTimeToLiveResponse, MemberPromoteResponse, ResponseHeader, type Member } from '#etcd/api/gen/rpc.ts';
+import { ClusterService, LeaseService } from '#etcd/api/rpc.ts';
+import { BinaryWriter } from '#etcd/api/wire.ts';
+import type { EventId } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { sendPlainError, sendWhole, type Header } from '#etcd/server/answers/http-head.ts';
+import { clusterHeader, JSON_TYPE } from '#etcd/server/answers/v2.ts';
+import type { CallId } from '#etcd/server/contract/step.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
+import type { Parts } from '#etcd/server/state/parts.ts';
+
+/** At `/leases/internal`, question and answer are the first field of a message of their own: its tag. */
+export const WRAPPED = 0x0a;
+
+const PROTOBUF_TYPE: Header = ['Content-Type', 'application/protobuf'];
+
+/** The members, as one tells them to another. */
+export function sendMembers(m: Parts, call: CallId, all: readonly Member[], event: EventId): void {
+  const members = all.map(({ ID: id, peerURLs: peerUrls, name, clientURLs: clientUrls, isLearner }) => {
+    const urls = clientUrls.length === 0 ? '' : `,"clientURLs":${JSON.stringify(clientUrls)}`;
+    const learner = isLearner ? ',"isLearner":true' : '';
+    return `{"id":${id},"peerURLs":${JSON.stringify(peerUrls)}${learner}${name === '' ? '' : `,"name":${JSON.stringify(name)}`}${urls}}`;
+  });
+  sendWhole(m, call, { status: 200, headers: [JSON_TYPE, clusterHeader(m)], isPeer: true }, `[${members.join(',')}]\n`, event);
+}
+
+/** @returns undefined if there is no such lease */
+function leaseBody(method: string, response: object): Bytes | undefined {
+  if (method === LeaseService.LeaseKeepAlive.path) {
+    const renewed = LeaseKeepAliveResponse.create({ ...response, header: undefined });
+    return renewed.TTL === 0n ? undefined : LeaseKeepAliveResponse.encode(renewed).finish();
+  }
+  const left = LeaseTimeToLiveResponse.create({ ...response, header: ResponseHeader.create() });
+  if (left.grantedTTL === 0n) return undefined;
+  return new BinaryWriter().uint32(WRAPPED).bytes(LeaseTimeToLiveResponse.encode(left).finish()).finish();
+}
+
+/** @param response of the gRPC call that does the same */
+export function answerPeerCall(m: Parts, { id, method }: OpenCall, response: object, event: EventId): void {
+  if (method === ClusterService.MemberPromote.path) return sendMembers(m, id, MemberPromoteResponse.create(response).members, event);
+  const body = leaseBody(method, response);
+  if (body === undefined) sendPlainError(m, id, { status: 404, isPeer: true }, 'lease not found', event);
+  else sendWhole(m, id, { status: 200, headers: [PROTOBUF_TYPE], isPeer: true }, body, event);
+}
+
+/** Refusals of a promotion that have a status of their own. */
+const REFUSALS: ReadonlyMap<string, readonly [status: number, text: string]> = new Map([
+  [ERRORS.MemberNotFound.message, [404, 'membership: ID not found']],
+  [ERRORS.MemberNotLearner.message, [412, 'membership: can only promote a learner member']],
+  [ERRORS.MemberLearnerNotReady.message, [412, ERRORS.MemberLearnerNotReady.message]],
+]);
+
+/** Nothing more is sent for a call that was answered. */
+export function endPeerCall(m: Parts, { id, method }: OpenCall, error: Pick<ApiError, 'code' | 'message'>, event: EventId): void {
+  if (error.code === Code.OK) return;
+  if (method !== ClusterService.MemberPromote.path) return sendPlainError(m, id, { status: 400, isPeer: true }, error.message, event);
+  const [status = 500, text] = REFUSALS.get(error.message) ?? [];
+  if (text !== undefined) sendPlainError(m, id, { status, headers: [clusterHeader(m)], isPeer: true }, text, event);
+  else sendWhole(m, id, { status, headers: [JSON_TYPE, clusterHeader(m)], isPeer: true }, '{"message":"Internal Server Error"}', event);
+}

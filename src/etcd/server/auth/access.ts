@@ -1,0 +1,77 @@
+/**
+ * Who may make which call once auth is on, from 3.6 on: before, several calls asked for no user at all. What touches
+ * keys is looked at where it is applied or read (permissions.ts).
+ */
+
+import { AlarmRequest, AlarmRequest_AlarmAction } from '#etcd/api/gen/rpc.ts';
+import { ClusterService, KVService, LeaseService, MaintenanceService } from '#etcd/api/rpc.ts';
+import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
+import type { AuthInfo } from '#etcd/auth/auth-store.ts';
+import { leaseId } from '#base/brand.ts';
+import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { whoAsks } from '#etcd/server/proposals/who-asks.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
+import type { Parts } from '#etcd/server/state/parts.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+
+type Need = 'user' | 'root';
+
+const NEEDS: ReadonlyMap<string, Need> = new Map<string, Need>([
+  [KVService.Compact.path, 'root'],
+  [MaintenanceService.MoveLeader.path, 'root'],
+  [MaintenanceService.Downgrade.path, 'root'],
+  [MaintenanceService.Status.path, 'user'],
+  [ClusterService.MemberList.path, 'user'],
+  [LeaseService.LeaseGrant.path, 'user'],
+  [LeaseService.LeaseRevoke.path, 'user'],
+  [LeaseService.LeaseTimeToLive.path, 'user'],
+]);
+
+/** Why a call is refused before anything is done for it. */
+export function refuseCaller(m: Parts, call: OpenCall, body: Bytes): ApiError | undefined {
+  if (!m.machine.auth.isEnabled || !versionRules(m.config).guardsAllCalls) return undefined;
+  const need = needOf(call.method, body);
+  if (need === undefined) return undefined;
+  const who = whoAsks(m, call);
+  if (!who.ok) return who.error;
+  if (who.info.username === '') return ERRORS.UserEmpty;
+  return need === 'root' ? m.machine.auth.refuseAdmin(who.info) : undefined;
+}
+
+function needOf(method: string, body: Bytes): Need | undefined {
+  if (method !== MaintenanceService.Alarm.path) return NEEDS.get(method);
+  return AlarmRequest.decode(body).action === AlarmRequest_AlarmAction.GET ? 'user' : 'root';
+}
+
+/** Why someone may not renew a lease: whoever keeps keys alive must be allowed to write them. */
+export const refuseRenewal = (m: Parts, call: Pick<OpenCall, 'token'>, id: bigint): ApiError | undefined =>
+  refuseLeases(m, call, [id], 'write');
+
+/** Why someone is not told which leases there are. */
+export const refuseLeaseList = (m: Parts, call: Pick<OpenCall, 'token'>): ApiError | undefined =>
+  refuseLeases(
+    m,
+    call,
+    m.machine.lessor.list().map(({ id }) => BigInt(id)),
+    'read',
+  );
+
+function refuseLeases(m: Parts, call: Pick<OpenCall, 'token'>, ids: readonly bigint[], what: 'read' | 'write'): ApiError | undefined {
+  if (!m.machine.auth.isEnabled || !versionRules(m.config).guardsAllCalls) return undefined;
+  const who = whoAsks(m, call);
+  if (!who.ok) return who.error;
+  if (who.info.username === '') return ERRORS.UserEmpty;
+  for (const id of ids) {
+    const refusal = refuseKeys(m, who.info, id, what);
+    if (refusal !== undefined) return refusal;
+  }
+  return undefined;
+}
+
+function refuseKeys(m: Parts, who: AuthInfo, id: bigint, what: 'read' | 'write'): ApiError | undefined {
+  for (const key of m.machine.lessor.get(leaseId(id))?.keys ?? []) {
+    const refusal = m.machine.auth.refuse(who, what, key, EMPTY_BYTES);
+    if (refusal !== undefined) return refusal;
+  }
+  return undefined;
+}

@@ -1,0 +1,29 @@
+/** Authenticate: the password is checked at the member that is asked, the token goes through the log to all. */
+
+import { AuthenticateRequest } from '#etcd/api/gen/rpc.ts';
+import type { EventId } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { createPrng } from '#base/prng.ts';
+import { fail } from '#etcd/server/answers/answer.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
+import type { Parts } from '#etcd/server/state/parts.ts';
+import { proposeCall } from '#etcd/server/proposals/propose.ts';
+
+const TOKEN_LETTERS = 16;
+const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
+
+/** A linearizable read later: whether the password is right, by users and revision that are not old. */
+export function authenticate(m: Parts, call: OpenCall, body: Bytes, cause: EventId): void {
+  const { name, password } = AuthenticateRequest.decode(body);
+  const refusal = m.machine.auth.checkPassword(name, password);
+  if (refusal !== undefined) {
+    fail(m, call.id, refusal, cause);
+    return;
+  }
+  const random = createPrng(
+    m.config.seed,
+    `token/${m.config.name}/${m.info.incarnation}/${m.machine.appliedIndex}/${call.id.client}/${call.id.call}`,
+  );
+  const simpleToken = Array.from({ length: TOKEN_LETTERS }, () => LETTERS[random.nextBelow(LETTERS.length)] ?? 'a').join('');
+  proposeCall(m, call.id, { authenticate: { name, password: '', simpleToken } }, cause);
+}

@@ -1,0 +1,74 @@
+/**
+ * Compaction by itself (server/etcdserver/api/v3compactor), on the leader: by revision it keeps the last so many,
+ * looking every five minutes; by period it keeps the history of that long, noting the revision ten times a period (of
+ * at most an hour) and compacting once a period. Every member takes notes, so that a new leader knows what was when.
+ */
+
+import { HOUR_MICROS, pauseOf } from '#etcd/server/state/compactor.ts';
+import { CompactionRequest } from '#etcd/api/gen/rpc.ts';
+import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
+import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
+import { type EventId, simTime } from '#base/brand.ts';
+import { goDuration } from '#base/text/go-duration.ts';
+import { isLeader, type Parts } from '#etcd/server/state/parts.ts';
+import { register } from '#etcd/server/proposals/propose.ts';
+import { settingsOf } from '#etcd/server/contract/settings.ts';
+
+/** Looks whether something is to be compacted, if it is time. */
+export function onAutoCompaction(m: Parts, cause: EventId): void {
+  const { compactor } = m;
+  const { now } = m.out;
+  if (compactor.at === 0 || now < compactor.at) return;
+  const { autoCompaction: settings } = settingsOf(m.config);
+  compactor.at = simTime(now + pauseOf(settings));
+  const revision = m.machine.kv.currentRevision;
+  if (settings.mode === 'periodic') {
+    const looks = Math.floor(settings.retentionMicros / pauseOf(settings)) + 1;
+    const [oldest = revision] = compactor.notes;
+    compactor.notes = [...compactor.notes, revision].slice(-looks);
+    const interval = compactor.isFirst ? settings.retentionMicros : Math.min(settings.retentionMicros, HOUR_MICROS);
+    if (!isLeader(m) || now - compactor.lastSuccess < interval || oldest === compactor.lastRevision) return;
+    compactor.isFirst = false;
+    compact(m, oldest, cause);
+  } else if (settings.mode === 'revision') {
+    const target = revision - settings.retentionRevisions;
+    if (isLeader(m) && target > 0 && target !== compactor.lastRevision) compact(m, target, cause);
+  }
+}
+
+/** What the log lines of this mode say besides the revision. */
+function fieldsOf(m: Parts, revision: number) {
+  const { autoCompaction: settings } = settingsOf(m.config);
+  const mode =
+    settings.mode === 'periodic'
+      ? { 'compact-period': goDuration(settings.retentionMicros) }
+      : { 'revision-compaction-retention': settings.mode === 'revision' ? settings.retentionRevisions : 0 };
+  return { revision, ...mode };
+}
+
+const isPeriodic = (m: Parts): boolean => settingsOf(m.config).autoCompaction.mode === 'periodic';
+
+function compact(m: Parts, revision: number, cause: EventId): void {
+  const event = m.out.log(isPeriodic(m) ? 'periodic-starting' : 'revision-starting', fieldsOf(m, revision), cause);
+  m.compactor.asked = revision;
+  m.compactor.askedAt = m.out.now;
+  const id = m.ids.next();
+  const compaction = CompactionRequest.create({ revision: BigInt(revision) });
+  // The leader's own request: permissions are not asked, as etcd's compactor calls the server from inside.
+  const data = InternalRaftRequest.encode(
+    InternalRaftRequest.create({ header: { ID: id, username: '', authRevision: 0n }, compaction }),
+  ).finish();
+  register(m, { id, waiter: { type: 'compactor' }, data }, event);
+}
+
+/** Its compaction was applied, refused or given up. @param error undefined: it was applied */
+export function onAutoCompacted(m: Parts, error: Pick<ApiError, 'message'> | undefined, cause: EventId): void {
+  const { compactor } = m;
+  const fields = fieldsOf(m, compactor.asked);
+  if (error === undefined || error.message === ERRORS.Compacted.message) {
+    compactor.lastRevision = compactor.asked;
+    compactor.lastSuccess = m.out.now;
+    const took = goDuration(m.out.now - compactor.askedAt);
+    m.out.log(isPeriodic(m) ? 'periodic-completed' : 'revision-completed', { ...fields, took }, cause);
+  } else m.out.log(isPeriodic(m) ? 'periodic-failed' : 'revision-failed', { ...fields, error: error.message }, cause);
+}

@@ -1,0 +1,107 @@
+/** Maintenance calls that a member answers of itself (server/etcdserver/api/v3rpc/maintenance.go). */
+
+import { AlarmType, HashKVRequest, type StatusResponse } from '#etcd/api/gen/rpc.ts';
+import { MaintenanceService } from '#etcd/api/rpc.ts';
+import { ERRORS } from '#etcd/api/errors.ts';
+import { NO_NODE } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { answer, fail } from '#etcd/server/answers/answer.ts';
+import { hashedMetaPairs, otherBuckets } from '#etcd/server/backend/buckets.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
+import type { Alarm } from '#etcd/server/state/alarms.ts';
+import { toApiError } from '#etcd/server/answers/kv-messages.ts';
+import { coreOf, serverVersion, storageVersion, type Parts } from '#etcd/server/state/parts.ts';
+import { quotaOf } from '#etcd/server/contract/settings.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import type { HashKvResult } from '#etcd/mvcc/hash.ts';
+import type { MvccError } from '#etcd/mvcc/errors.ts';
+
+/** etcd's names of alarms. */
+export const ALARM_NAMES: ReadonlyMap<AlarmType, string> = new Map<AlarmType, string>([
+  [AlarmType.NOSPACE, 'NOSPACE'],
+  [AlarmType.CORRUPT, 'CORRUPT'],
+]);
+
+/** Known alarms by name, others by number, as Go prints them. */
+export const alarmName = (type: number): string => (type === AlarmType.NONE ? 'NONE' : (ALARM_NAMES.get(type as AlarmType) ?? `${type}`)); // any number may be asked for
+
+/** An alarm as Go prints the message: fields that are zero are left out. */
+export const alarmText = ({ memberId, type }: Alarm): string =>
+  `${memberId === 0n ? '' : `memberID:${memberId} `}${type === AlarmType.NONE ? '' : `alarm:${alarmName(type)} `}`;
+
+export function status(m: Parts, call: OpenCall): void {
+  const core = coreOf(m);
+  const { kv, alarms } = m.machine;
+  const { total, inUse } = dbSizeOf(m);
+  const errors = core.lead === NO_NODE ? [ERRORS.NoLeader.message] : [];
+  for (const alarm of alarms.list()) errors.push(alarmText(alarm));
+  answer(
+    m,
+    call.id,
+    MaintenanceService.Status,
+    {
+      header: { clusterId: m.clusterId, memberId: m.self, revision: BigInt(kv.currentRevision), raftTerm: BigInt(m.machine.appliedTerm) },
+      version: serverVersion(m),
+      dbSize: BigInt(total),
+      leader: core.lead,
+      raftIndex: BigInt(m.loop.knownCommit),
+      raftTerm: BigInt(m.machine.appliedTerm),
+      raftAppliedIndex: BigInt(m.machine.appliedIndex),
+      errors,
+      dbSizeInUse: BigInt(inUse),
+      isLearner: m.machine.cluster.get(m.self)?.isLearner ?? false,
+      ...storageFields(m),
+    },
+    call.event,
+  );
+}
+
+/** What 3.6 tells besides. */
+function storageFields(m: Parts): Pick<StatusResponse, 'storageVersion' | 'dbSizeQuota' | 'downgradeInfo'> {
+  if (!versionRules(m.config).hasStorageVersion) return { storageVersion: '', dbSizeQuota: 0n, downgradeInfo: undefined };
+  const { downgradeTo } = m.machine.cluster;
+  return {
+    storageVersion: storageVersion(m) ?? '',
+    dbSizeQuota: m.config.quotaBackendBytes < 0 ? 0n : BigInt(quotaOf(m.config)),
+    downgradeInfo: { enabled: downgradeTo !== undefined, targetVersion: downgradeTo ?? '' },
+  };
+}
+
+/** Bytes of the modelled database file, and of its live pages. */
+export function dbSizeOf(m: Parts): { readonly total: number; readonly inUse: number } {
+  const { size } = m.machine.kv;
+  return { total: size.bytes, inUse: size.bytesInUse };
+}
+
+/** What a compaction at that revision has made of it is told as it was, though some of that is gone now. */
+export function hashAt(m: Parts, revision: number): Pick<HashKvResult, 'type' | 'hash' | 'compactRevision'> | MvccError {
+  const stored = m.checks.hashes.findLast((one) => one.revision === revision);
+  return stored === undefined ? m.machine.kv.hashKv(revision) : { type: 'hash', ...stored };
+}
+
+export function hashKv(m: Parts, call: OpenCall, body: Bytes): void {
+  const revision = Number(HashKVRequest.decode(body).revision);
+  const result = hashAt(m, revision);
+  if (result.type !== 'hash') {
+    fail(m, call.id, toApiError(result), call.event);
+    return;
+  }
+  answer(
+    m,
+    call.id,
+    MaintenanceService.HashKV,
+    {
+      header: undefined,
+      hash: result.hash,
+      compactRevision: BigInt(result.compactRevision),
+      hashRevision: versionRules(m.config).hasStorageVersion ? BigInt(revision || m.machine.kv.currentRevision) : 0n,
+    },
+    call.event,
+  );
+}
+
+export function hashBackend(m: Parts, call: OpenCall): void {
+  const isNewer = versionRules(m.config).backendHasRaftState;
+  const hash = m.machine.kv.hashBackend(otherBuckets(m.machine, isNewer), hashedMetaPairs(m.machine, isNewer));
+  answer(m, call.id, MaintenanceService.Hash, { header: undefined, hash }, call.event);
+}

@@ -1,0 +1,69 @@
+/**
+ * Maintenance.Downgrade (server/etcdserver/v3_server.go). 3.6 goes back to 3.5: it lowers the cluster's version, and
+ * members can then be replaced. 3.5 has the same checks and nothing behind them here: what passes them is answered as
+ * not supported. 3.4 has no such method.
+ */
+
+import { DowngradeRequest, DowngradeRequest_DowngradeAction } from '#etcd/api/gen/rpc.ts';
+import { MaintenanceService } from '#etcd/api/rpc.ts';
+import { Code, ERRORS, unimplemented, type ApiError } from '#etcd/api/errors.ts';
+import type { EventId } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { answer, fail } from '#etcd/server/answers/answer.ts';
+import { shortVersion } from '#etcd/server/cluster/version-monitor.ts';
+import { proposeCall } from '#etcd/server/proposals/propose.ts';
+import type { CallId } from '#etcd/server/contract/step.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
+import type { Parts } from '#etcd/server/state/parts.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+
+/** A version as `major.minor` or with a patch. */
+function parseVersion(text: string): { readonly major: number; readonly minor: number } | undefined {
+  const match = /^(\d+)\.(\d+)(?:\.(\d+))?$/.exec(text);
+  return match === null ? undefined : { major: Number(match[1]), minor: Number(match[2]) };
+}
+
+export function downgrade(m: Parts, call: OpenCall, body: Bytes): void {
+  const { hasNewMethods, downgrades } = versionRules(m.config);
+  if (!hasNewMethods) return fail(m, call.id, unimplemented(call.method), call.event);
+  const { action, version } = DowngradeRequest.decode(body);
+  const { cluster } = m.machine;
+  if (action === DowngradeRequest_DowngradeAction.CANCEL) {
+    if (!downgrades) return fail(m, call.id, ERRORS.NoInflightDowngrade, call.event);
+    // Without one, 3.6 says so in its log alone.
+    if (cluster.downgradeTo === undefined) return answerDowngrade(m, call.id, call.event);
+    return proposeCall(m, call.id, { downgradeInfoSet: { enabled: false, ver: '' } }, call.event);
+  }
+  const isEnable = action === DowngradeRequest_DowngradeAction.ENABLE;
+  if (action !== DowngradeRequest_DowngradeAction.VALIDATE && !isEnable)
+    return fail(m, call.id, { code: Code.Unknown, message: 'etcdserver: unknown method' }, call.event);
+  const refusal = refuse(m, version);
+  if (refusal !== undefined) return fail(m, call.id, refusal, call.event);
+  if (isEnable && !downgrades) {
+    const message = 'a downgrade is not supported here: no older version can be run';
+    return fail(m, call.id, { code: Code.Unimplemented, message }, call.event);
+  }
+  if (isEnable) {
+    const { major, minor } = parseVersion(version) ?? { major: 0, minor: 0 };
+    return proposeCall(m, call.id, { downgradeInfoSet: { enabled: true, ver: `${major}.${minor}.0` } }, call.event);
+  }
+  answerDowngrade(m, call.id, call.event);
+}
+
+/** etcd's checks, in its order: the target first. */
+function refuse(m: Parts, version: string): ApiError | undefined {
+  const { cluster } = m.machine;
+  const target = parseVersion(version);
+  if (target === undefined) return ERRORS.WrongDowngradeVersionFormat;
+  const current = cluster.version === undefined ? undefined : parseVersion(cluster.version);
+  if (current === undefined) return ERRORS.ClusterVersionUnavailable;
+  if (target.major !== current.major || target.minor !== current.minor - 1) return ERRORS.InvalidDowngradeTargetVersion;
+  return cluster.downgradeTo === undefined ? undefined : ERRORS.DowngradeInProcess;
+}
+
+/** Says yes, with the version of this moment: it changes later. */
+export function answerDowngrade(m: Parts, id: CallId, cause: EventId): void {
+  const version = m.machine.cluster.version ?? '';
+  const told = versionRules(m.config).downgrades ? shortVersion(version) : version;
+  answer(m, id, MaintenanceService.Downgrade, { header: undefined, version: told }, cause);
+}

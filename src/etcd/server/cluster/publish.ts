@@ -1,0 +1,76 @@
+/**
+ * Publishing (server/etcdserver, publish): each member tells the others its name and client URLs through the log, at
+ * every start, again and again until it succeeds. Before that it serves no client.
+ */
+
+import { logStorageChange, tellNewerVersion } from '#etcd/server/cluster/version-monitor.ts';
+import { textOfBytes } from '#base/bytes.ts';
+import type { Request } from '#etcd/api/gen/raft-internal.ts';
+import type { EventId, NodeId } from '#base/brand.ts';
+import { formatId } from '#etcd/server/contract/ids.ts';
+import { goDuration } from '#base/text/go-duration.ts';
+import { logServing } from '#etcd/server/logging/start-log.ts';
+import { requestTimeoutMicros, type Parts } from '#etcd/server/state/parts.ts';
+import { proposeOwn } from '#etcd/server/proposals/propose.ts';
+import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import { ATTRIBUTES, keepSet, MEMBERS } from '#etcd/server/state/v2-store.ts';
+
+const pathOf = (id: NodeId): string => `${MEMBERS}/${formatId(id)}/${ATTRIBUTES}`;
+const valueOf = ({ name, clientUrls }: Pick<Attributes, 'name' | 'clientUrls'>): string => JSON.stringify({ name, clientURLs: clientUrls });
+
+/** The log says what a member is called and where it answers. */
+export function applyAttributes(m: Parts, id: NodeId, attributes: Pick<Attributes, 'name' | 'clientUrls'>): void {
+  const { cluster } = m.machine;
+  cluster.publish(id, attributes.name, attributes.clientUrls);
+  if (cluster.get(id) !== undefined) keepSet(m, pathOf(id), valueOf(attributes));
+}
+
+/** Proposes this member's attributes. */
+export function publish(m: Parts, cause: EventId): void {
+  const { name, clientUrls } = m.config;
+  if (versionRules(m.config).proposesByV3)
+    return proposeOwn(m, { clusterMemberAttrSet: { memberID: m.self, memberAttributes: { name, clientUrls } } }, cause, {
+      type: 'publish',
+    });
+  proposeV2(m, { type: 'publish' }, { Method: 'PUT', path: pathOf(m.self), value: valueOf({ name, clientUrls }) }, cause);
+}
+
+/** The publishing is applied: this member serves from now on. */
+export function finishPublish(m: Parts, cause: EventId): void {
+  const { name, clientUrls } = m.config;
+  m.out.log(
+    'published',
+    {
+      'local-member-id': formatId(m.self),
+      'local-member-attributes': `{Name:${name} ClientURLs:[${clientUrls.join(' ')}]}`,
+      ...(versionRules(m.config).proposesByV3 ? {} : { 'request-path': pathOf(m.self) }),
+      'cluster-id': formatId(m.clusterId),
+      'publish-timeout': goDuration(requestTimeoutMicros(m)),
+    },
+    cause,
+  );
+  if (m.loop.isServing) return;
+  m.loop.isServing = true;
+  logServing(m);
+  if (m.info.migratedTo !== undefined) logStorageChange(m, m.info.migratedTo);
+  tellNewerVersion(m, cause);
+}
+
+export interface Attributes {
+  readonly id: bigint;
+  readonly name: string;
+  readonly clientUrls: readonly string[];
+}
+
+/** What a request publishes; undefined if it is another one. */
+export function parseAttributes(r: Request): Attributes | undefined {
+  const [, zero, members, hex = '', attributes, ...more] = textOfBytes(r.Path).split('/');
+  if (`/${zero}/${members}` !== MEMBERS || attributes !== ATTRIBUTES || more.length > 0) return undefined;
+  if (!/^[0-9a-f]{1,16}$/.test(hex)) return undefined;
+  const value: unknown = JSON.parse(textOfBytes(r.Val));
+  if (typeof value !== 'object' || value === null) return undefined;
+  const name = 'name' in value && typeof value.name === 'string' ? value.name : '';
+  const urls: readonly unknown[] = 'clientURLs' in value && Array.isArray(value.clientURLs) ? value.clientURLs : [];
+  return { id: BigInt(`0x${hex}`), name, clientUrls: urls.filter((url) => typeof url === 'string') };
+}

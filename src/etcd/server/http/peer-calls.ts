@@ -1,0 +1,110 @@
+/**
+ * What a member does for another that asks by HTTP: promotes a learner, hashes its keys, renews a lease or tells what
+ * is left of it. Deviation: where etcd's handler panics and drops the connection (every refusal of a hash in 3.4, an
+ * empty question at `/leases/internal`), there is an answer here.
+ */
+
+import { LeaseKeepAliveRequest, LeaseTimeToLiveRequest, MemberPromoteRequest } from '#etcd/api/gen/rpc.ts';
+import { scanJsonTexts } from '#etcd/api/json/scan.ts';
+import { ClusterService, LeaseService } from '#etcd/api/rpc.ts';
+import { BinaryReader, WireError } from '#etcd/api/wire.ts';
+import { leaseId } from '#base/brand.ts';
+import { EMPTY_BYTES, fromUtf8, type Bytes } from '#base/bytes.ts';
+import { sendPlainError, sendWhole, type Header } from '#etcd/server/answers/http-head.ts';
+import { framingOf, headerOf, isRefused, type Ask } from '#etcd/server/answers/http-request.ts';
+import { toApiError } from '#etcd/server/answers/kv-messages.ts';
+import { WRAPPED } from '#etcd/server/answers/peer-calls.ts';
+import { clusterHeader, JSON_TYPE } from '#etcd/server/answers/v2.ts';
+import { hashAt } from '#etcd/server/backend/maintenance.ts';
+import { memberPromote } from '#etcd/server/cluster/member-changes.ts';
+import { formatId } from '#etcd/server/contract/ids.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import { answerOwn, NOT_PRIMARY } from '#etcd/server/lease/forwarding.ts';
+import { tellClient } from '#etcd/server/lease/renewal.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
+import type { Parts } from '#etcd/server/state/parts.ts';
+import type { LeaseQuestion } from '#etcd/server/state/waits.ts';
+
+export const PROMOTE_PATH = '/members/promote/';
+const UNREADABLE = 'error unmarshalling request';
+/** Go's longest duration, s: what is left of a lease at a member that does not lead. */
+const FOREVER_SECONDS = 9_223_372_036n;
+
+const refuse = (m: Parts, ask: Ask, status: number, text: string, headers: readonly Header[] = []): void =>
+  sendPlainError(m, ask.item.id, framingOf(ask, status, headers), text, ask.event);
+
+/** Goes on as a call of that method, which gRPC's checks and counters do not see. */
+function open(m: Parts, { item, event: cause }: Ask, method: string): OpenCall {
+  const { id, body } = item;
+  const event = m.out.emit('request-received', { client: id.client, call: id.call, method, key: EMPTY_BYTES, bytes: body.length }, cause);
+  const token = versionRules(m.config).promotesWithToken ? headerOf(item, 'authorization') : '';
+  const call: OpenCall = { id, method, token, event, halfClosed: true, http: { kind: 'peer', started: false } };
+  m.calls.open(call);
+  return call;
+}
+
+/** The id is decimal here. */
+export function servePromotion(m: Parts, ask: Ask): void {
+  if (isRefused(m, ask, 'POST')) return;
+  const id = ask.path.slice(PROMOTE_PATH.length);
+  if (!/^\d+$/.test(id) || BigInt(id) >= 2n ** 64n) return refuse(m, ask, 404, `member ${id} not found in cluster`, [clusterHeader(m)]);
+  memberPromote(m, open(m, ask, ClusterService.MemberPromote.path), MemberPromoteRequest.encode({ ID: BigInt(id) }).finish());
+}
+
+/** As Go's own JSON reads it: a name in any case, and a bare whole number. */
+function revisionIn(body: Bytes): number | undefined {
+  const scanned = scanJsonTexts(fromUtf8(body));
+  const node = scanned.type === 'ok' && scanned.nodes.length === 1 ? scanned.nodes[0] : undefined;
+  if (node?.type !== 'object') return node?.type === 'null' ? 0 : undefined;
+  const value = node.entries.findLast(([name]) => name.toLowerCase() === 'revision')?.[1];
+  if (value === undefined || value.type === 'null') return 0;
+  return value.type === 'number' && /^-?\d{1,19}$/.test(value.text) ? Number(value.text) : undefined;
+}
+
+export function serveHash(m: Parts, ask: Ask): void {
+  if (isRefused(m, ask, 'GET')) return;
+  const { hashesForOwnCluster, hasStorageVersion } = versionRules(m.config);
+  const cluster = headerOf(ask.item, 'x-etcd-cluster-id');
+  if (hashesForOwnCluster && cluster !== '' && cluster !== formatId(m.clusterId)) return refuse(m, ask, 412, 'cluster ID mismatch');
+  const asked = revisionIn(ask.item.body);
+  if (asked === undefined) return refuse(m, ask, 400, UNREADABLE);
+  const result = hashAt(m, asked);
+  if (result.type !== 'hash') return refuse(m, ask, 400, toApiError(result).message.replace('etcdserver: ', ''));
+  const revision = m.machine.kv.currentRevision;
+  const body = JSON.stringify({
+    header: { revision },
+    hash: result.hash,
+    compact_revision: result.compactRevision || undefined,
+    hash_revision: hasStorageVersion ? asked || revision : undefined,
+  });
+  sendWhole(m, ask.item.id, framingOf(ask, 200, [JSON_TYPE, clusterHeader(m)]), body, ask.event);
+}
+
+function questionIn({ path, item }: Ask): LeaseQuestion | undefined {
+  try {
+    if (path === '/leases') return { type: 'renew', id: LeaseKeepAliveRequest.decode(item.body).ID };
+    const reader = new BinaryReader(item.body);
+    if (reader.uint32() !== WRAPPED) return undefined;
+    const { ID, keys } = LeaseTimeToLiveRequest.decode(reader.bytes());
+    return { type: 'remaining', id: ID, withKeys: keys };
+  } catch (error) {
+    if (error instanceof WireError) return undefined;
+    throw error;
+  }
+}
+
+/** Who is asked here does not ask the leader in turn. */
+export function serveLease(m: Parts, ask: Ask): void {
+  if (ask.item.method !== 'POST') return refuse(m, ask, 405, 'Method Not Allowed');
+  const question = questionIn(ask);
+  if (question === undefined) return refuse(m, ask, 400, UNREADABLE);
+  const { lessor } = m.machine;
+  if (question.type === 'renew' && !lessor.isPrimary) return refuse(m, ask, 400, NOT_PRIMARY.message);
+  const lease = lessor.get(leaseId(question.id));
+  if (!lessor.isPrimary && lease !== undefined && versionRules(m.config).confirmsLeadership)
+    return refuse(m, ask, 500, NOT_PRIMARY.message);
+  const { id, event } = open(m, ask, (question.type === 'renew' ? LeaseService.LeaseKeepAlive : LeaseService.LeaseTimeToLive).path);
+  if (lessor.isPrimary) return answerOwn(m, id, question, event);
+  const keys = question.type === 'remaining' && question.withKeys ? (lease?.keys ?? []) : [];
+  tellClient(m, id, { type: 'remaining', id: question.id, ttl: FOREVER_SECONDS, granted: lease?.ttl ?? 0n, keys }, event);
+}

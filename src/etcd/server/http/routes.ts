@@ -1,0 +1,289 @@
+/**
+ * HTTP requests to a member: version, health, metrics, the JSON gateway; what else is asked for is not found, in Go's
+ * words.
+ */
+
+import { simTime } from '#base/brand.ts';
+import { messageFromJson, type DecodeResult } from '#etcd/api/json/decode.ts';
+import { messageFromProtoJson } from '#etcd/api/json/decode-proto.ts';
+import { errorBody, gatewayMethod, gatewayStatus, isGateway2 } from '#etcd/api/json/gateway.ts';
+import { LeaseService, type Method } from '#etcd/api/rpc.ts';
+import { Code, type ApiError } from '#etcd/api/errors.ts';
+import { goJsonString } from '#etcd/api/json/encode.ts';
+import { scanJson } from '#etcd/api/json/scan.ts';
+import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
+import { decodePath, encodePath } from '#etcd/v2store/form.ts';
+import { framingOf, headerOf, isRefused, type Ask, type HttpItem } from '#etcd/server/answers/http-request.ts';
+import { CERTIFICATE_MARK } from '#etcd/server/contract/step.ts';
+import { sendHead, sendPlainError, sendWhole, type Framing, type Header } from '#etcd/server/answers/http-head.ts';
+import { metricsText } from '#etcd/server/http/metrics.ts';
+import { notFound, servePeer, serveVersion } from '#etcd/server/http/peer-port.ts';
+import { probeChecks, serveHealth, serveProbe } from '#etcd/server/http/health.ts';
+import { basicStatusOf } from '#etcd/raft/status.ts';
+import { formatId } from '#etcd/server/contract/ids.ts';
+import { coreOf, HELD_ITEMS_MAX, type Parts } from '#etcd/server/state/parts.ts';
+import { DEADLINE_EXCEEDED, onClientItem, openCall } from '#etcd/server/requests/dispatch.ts';
+import { serveV2 } from '#etcd/server/v2/routes.ts';
+import { gatewayOf, servesV2, versionRules } from '#etcd/server/contract/versions.ts';
+import { metricsUrlsOf } from '#etcd/server/contract/settings.ts';
+
+/** An HTTP request. Before this member serves, that of a client waits. */
+export function onHttp(m: Parts, item: HttpItem): void {
+  const isPeer = cameTo(m, item, [...m.config.peerUrls, ...m.config.listenPeerUrls]);
+  if (!m.loop.isServing && !isPeer) {
+    if (m.held.length < HELD_ITEMS_MAX) m.held.push(item);
+    return;
+  }
+  const cut = item.target.indexOf('?');
+  const path = decodePath(cut < 0 ? item.target : item.target.slice(0, cut));
+  if (path === undefined) {
+    refuseTarget(m, item);
+    return;
+  }
+  const ask: Ask = {
+    item,
+    event: item.cause,
+    path,
+    query: cut < 0 ? '' : item.target.slice(cut),
+    isPeer,
+  };
+  if (item.method === 'OPTIONS' && !ask.isPeer) {
+    sendHead(m, item.id, { status: 200 }, 0, ask.event);
+    m.out.reply({ type: 'http-body', id: item.id, body: EMPTY_BYTES, last: true }, ask.event);
+    return;
+  }
+  const clean = cleanPath(path);
+  const isFolder = ask.isPeer ? path === '/members/promote' || path === '/raft/stream' : path === '/v3';
+  if (clean !== path || isFolder) redirect(m, ask, clean === path ? `${path}/` : clean);
+  else if (ask.isPeer) servePeer(m, ask);
+  else if (cameTo(m, item, metricsUrlsOf(m.config))) serveMonitoring(m, ask, true);
+  else serveClient(m, ask);
+}
+
+/** All ports lead to this member; the request's host tells which was meant. */
+function cameTo(m: Parts, item: HttpItem, urls: readonly string[]): boolean {
+  const host = headerOf(item, 'host');
+  const portOf = (text: string): string => /:(\d+)\/*$/.exec(text)?.[1] ?? '';
+  const port = portOf(host);
+  return port !== '' && urls.some((url) => portOf(url) === port) && !m.config.clientUrls.some((url) => portOf(url) === port);
+}
+
+/** A path without empty, `.` and `..` segments, as Go's mux wants it. */
+function cleanPath(path: string): string {
+  const out: string[] = [];
+  for (const segment of path.split('/')) {
+    if (segment === '..') out.pop();
+    else if (segment !== '' && segment !== '.') out.push(segment);
+  }
+  return `/${out.join('/')}${path.endsWith('/') && out.length > 0 ? '/' : ''}`;
+}
+
+function redirect(m: Parts, ask: Ask, to: string): void {
+  const location = `${encodePath(to)}${ask.query}`;
+  const isRead = ask.item.method === 'GET' || ask.item.method === 'HEAD';
+  const headers: readonly Header[] = [...(isRead ? [['Content-Type', 'text/html; charset=utf-8'] as const] : []), ['Location', location]];
+  const href = location.replaceAll('&', '&amp;').replaceAll('"', '&#34;').replaceAll('<', '&lt;');
+  const body = isRead ? `<a href="${href}">Moved Permanently</a>.\n\n` : '';
+  sendWhole(m, ask.item.id, framingOf(ask, 301, headers), body, ask.event);
+}
+
+/**
+ * What Go's server says to a target that it cannot read, before any handler: no date, no length, and the connection
+ * ends.
+ */
+function refuseTarget(m: Parts, { id, cause }: HttpItem): void {
+  const headers: readonly Header[] = [
+    ['Content-Type', 'text/plain; charset=utf-8'],
+    ['Connection', 'close'],
+  ];
+  m.out.reply({ type: 'http-head', id, status: 400, headers }, cause);
+  m.out.reply({ type: 'http-body', id, body: utf8('400 Bad Request'), last: true }, cause);
+}
+
+function serveClient(m: Parts, ask: Ask): void {
+  const { path, item, event } = ask;
+  if (/^\/v3(beta)?\//.test(path)) serveGateway(m, ask);
+  else if (servesV2(m.config) && serveV2(m, ask)) return;
+  else if (path === '/version') serveVersion(m, ask);
+  else if (path === '/config/local/log' && versionRules(m.config).hasLogLevelPage) {
+    if (!isRefused(m, ask, 'PUT')) serveLogLevel(m, ask);
+  } else if (path === '/debug/vars') {
+    const body = `{\n"cmdline": ["etcd"],\n"raft.status": ${raftStatus(m)}\n}\n`;
+    sendWhole(m, item.id, framingOf(ask, 200, [['Content-Type', 'application/json; charset=utf-8']]), body, event);
+  } else serveMonitoring(m, ask, !servesV2(m.config));
+}
+
+/** Health and metrics: all that a port of `--listen-metrics-urls` has. */
+function serveMonitoring(m: Parts, ask: Ask, withProbes: boolean): void {
+  const { path, item, event } = ask;
+  const checks = withProbes && versionRules(m.config).hasProbes ? probeChecks(m, path) : undefined;
+  if (path === '/health') {
+    if (!isRefused(m, ask, 'GET')) serveHealth(m, item.id, ask.query, event);
+  } else if (checks !== undefined) {
+    if (!isRefused(m, ask, 'GET')) serveProbe(m, item.id, checks, ask.query, event);
+  } else if (path === '/metrics') {
+    const escaping = isGateway2(gatewayOf(m.config)) ? '; escaping=underscores' : '';
+    const type: Header = ['Content-Type', `text/plain; version=0.0.4; charset=utf-8${escaping}`];
+    sendWhole(m, item.id, framingOf(ask, 200, [type]), metricsText(m), event);
+  } else notFound(m, ask);
+}
+
+const ROLE_NAMES = {
+  leader: 'StateLeader',
+  follower: 'StateFollower',
+  candidate: 'StateCandidate',
+  'pre-candidate': 'StatePreCandidate',
+} as const;
+const FLOW_NAMES = { probe: 'StateProbe', replicate: 'StateReplicate', snapshot: 'StateSnapshot' } as const;
+
+/** As etcd's Raft library writes it. */
+function raftStatus(m: Parts): string {
+  const { id, term, vote, commit, lead, role, applied, progressById, transferee } = basicStatusOf(coreOf(m));
+  const progress = [...progressById].map(
+    ([peer, { match, next, state }]) => `"${formatId(peer)}":{"match":${match},"next":${next},"state":"${FLOW_NAMES[state]}"}`,
+  );
+  return (
+    `{"id":"${formatId(id)}","term":${term},"vote":"${formatId(vote)}","commit":${commit},"lead":"${formatId(lead)}",` +
+    `"raftState":"${ROLE_NAMES[role]}","applied":${applied},"progress":{${progress.join(',')}},"leadtransferee":"${formatId(transferee)}"}`
+  );
+}
+
+/** 3.4's log level, which can be set and changes nothing here. */
+function serveLogLevel(m: Parts, ask: Ask): void {
+  const { item, event } = ask;
+  const scanned = scanJson(fromUtf8(item.body));
+  const refuse = (message: string): void =>
+    sendWhole(m, item.id, framingOf(ask, 400, [['Content-Type', 'application/json']]), `{"message":${goJsonString(message)}}`, event);
+  const node = scanned.type === 'ok' ? scanned.node : undefined;
+  const level = node?.type === 'object' ? node.entries.findLast(([name]) => name.toLowerCase() === 'level')?.[1] : undefined;
+  const isRead = node?.type === 'null' || (node?.type === 'object' && [undefined, 'null', 'string'].includes(level?.type));
+  if (!isRead) {
+    refuse('Invalid json body');
+    return;
+  }
+  const text = level?.type === 'string' ? level.text : '';
+  if (LOG_LEVELS.test(text)) sendWhole(m, item.id, framingOf(ask, 204), '', event);
+  else refuse(`Invalid log level ${text}`);
+}
+
+const LOG_LEVELS = /^(?:c|critical|[0-5]|e|error|w|warning|n|notice|i|info|d|debug|t|trace)$/i;
+
+/** A number of hours, minutes, seconds, milli-, micro- or nanoseconds, as gRPC writes it. */
+const GRPC_TIMEOUT = /^[-+]?\d{1,18}[HMSmun]$/;
+const UNIT_MICROS: Readonly<Record<string, number>> = { H: 3.6e9, M: 6e7, S: 1e6, m: 1000, u: 1, n: 0.001 };
+
+/** A certificate's name is nothing to the gateway, which asks the server in its own. */
+const NAMELESS = 'CommonName of client sending a request against gateway will be ignored and not used as expected';
+
+function serveGateway(m: Parts, ask: Ask): void {
+  const { item, path } = ask;
+  if (m.machine.auth.isEnabled && headerOf(item, CERTIFICATE_MARK) !== '') {
+    sendPlainError(m, item.id, framingOf(ask, 400), NAMELESS, ask.event);
+    return;
+  }
+  const isNewer = !versionRules(m.config).hasNewMethods && /\/(auth\/status|maintenance\/(?:downgrade|hashkv))$/.test(path);
+  const method = isNewer ? undefined : gatewayMethod(path);
+  const hasPlainErrors = !isGateway2(gatewayOf(m.config));
+  if (method === undefined) {
+    if (hasPlainErrors) sendPlainError(m, item.id, framingOf(ask, 404), 'Not Found', ask.event);
+    else refuseCall(m, ask, { code: Code.NotFound, message: 'Not Found' });
+    return;
+  }
+  // The gateway's way around clients that can only send forms: it reads the form for itself, so that a POST of one has
+  // no body.
+  const isForm = item.method === 'POST' && headerOf(item, 'content-type') === 'application/x-www-form-urlencoded';
+  const override = isForm ? headerOf(item, 'x-http-method-override').toUpperCase() : '';
+  if (item.method !== 'POST' || (override !== '' && override !== 'POST')) {
+    if (hasPlainErrors) sendPlainError(m, item.id, framingOf(ask, 405), 'Method Not Allowed', ask.event);
+    else refuseCall(m, ask, { code: Code.Unimplemented, message: 'Method Not Allowed' });
+    return;
+  }
+  const timeout = headerOf(item, 'grpc-timeout');
+  if (timeout !== '' && !GRPC_TIMEOUT.test(timeout)) {
+    refuseCall(m, ask, { code: Code.InvalidArgument, message: `invalid grpc-timeout: ${timeout}` });
+    return;
+  }
+  // 0 is no limit.
+  const micros = Number(timeout.slice(0, -1)) * (UNIT_MICROS[timeout.slice(-1)] ?? 0);
+  if (micros !== 0 && micros < 1) return refuseCall(m, ask, DEADLINE_EXCEEDED);
+  openGatewayCall(m, override === '' ? ask : { ...ask, item: { ...item, body: EMPTY_BYTES } }, method);
+  const deadline = m.out.now + Math.ceil(micros);
+  if (micros > 0 && Number.isSafeInteger(deadline)) m.calls.limit(item.id, simTime(deadline));
+}
+
+/**
+ * The values of a body one after the other: a stream's client may say several things. A broken one takes what is left.
+ */
+function jsonValues(text: string): readonly string[] {
+  const values: string[] = [];
+  let start = 0;
+  let depth = 0;
+  let isQuoted = false;
+  for (let i = 0; i < text.length; i++) {
+    const ch = text[i];
+    if (isQuoted) {
+      if (ch === '\\') i++;
+      else if (ch === '"') isQuoted = false;
+    } else if (ch === '"') isQuoted = true;
+    else if (ch === '{' || ch === '[') depth++;
+    else if ((ch === '}' || ch === ']') && --depth === 0) {
+      values.push(text.slice(start, i + 1));
+      start = i + 1;
+    }
+  }
+  const rest = text.slice(start);
+  return rest.trim() === '' ? values : [...values, rest];
+}
+
+/** The gateway's own refusal, before there is a call. */
+function refuseCall(m: Parts, { item, event }: Ask, error: Pick<ApiError, 'code' | 'message'>): void {
+  const gateway = gatewayOf(m.config);
+  const framing: Framing = { status: gatewayStatus(error.code, gateway), headers: [['Content-Type', 'application/json']] };
+  sendWhole(m, item.id, framing, errorBody(error, gateway), event);
+}
+
+function openGatewayCall(m: Parts, ask: Ask, method: Method): void {
+  const { item, event } = ask;
+  const text = fromUtf8(item.body);
+  const isStream = method.kind !== 'unary';
+  const [first = '', ...more] = isStream ? jsonValues(text) : [text];
+  const gateway = gatewayOf(m.config);
+  const isNewer = isGateway2(gateway);
+  const read = (type: string, json: string): DecodeResult =>
+    isNewer ? messageFromProtoJson(type, json, gateway === '3.5 of Debian') : messageFromJson(type, json);
+  const decoded = read(method.requestType, first);
+  // The newer gateway opens a stream of two directions before it reads, and goes on without what it cannot read.
+  const isPassedOver = isNewer && method.kind === 'bidi' && decoded.type === 'error';
+  if (decoded.type === 'error' && !isPassedOver) {
+    const error = { code: isStream && !isNewer ? Code.Unknown : Code.InvalidArgument, message: decoded.message };
+    refuseCall(m, ask, error);
+    return;
+  }
+  const token = headerOf(item, 'grpc-metadata-token') || headerOf(item, 'authorization') || headerOf(item, 'grpc-metadata-authorization');
+  const isUnsaid = decoded.type === 'error' || (isStream && first.trim() === '');
+  const body = isUnsaid ? EMPTY_BYTES : method.request.encode(decoded.message).finish();
+  const trailers = isNewer && /trailers/i.test(headerOf(item, 'te')) ? { takesTrailers: true } : {};
+  const http = { kind: isStream ? 'stream' : 'unary', started: false, ...trailers } as const;
+  // What says nothing but defaults is empty on the wire, and still is a message.
+  const isEmptyMessage = method.kind === 'bidi' && body.length === 0 && !isUnsaid;
+  const requireLeader = headerOf(item, 'grpc-metadata-hasleader') === 'true';
+  openCall(m, { type: 'call', id: item.id, method: method.path, body, token, requireLeader, cause: item.cause }, http);
+  if (isEmptyMessage) onClientItem(m, { type: 'call-message', id: item.id, body, cause: event });
+  for (const value of isPassedOver ? [] : more) {
+    const next = read(method.requestType, value);
+    if (next.type === 'error') break; // the gateway stops reading there, and the stream goes on
+    onClientItem(m, { type: 'call-message', id: item.id, body: method.request.encode(next.message).finish(), cause: event });
+  }
+  // The gateway has sent all that it has to say.
+  if (method === LeaseService.LeaseKeepAlive) onClientItem(m, { type: 'call-half-close', id: item.id, cause: event });
+}
+
+/** Takes up what came before this member served. */
+export function releaseHeld(m: Parts): void {
+  if (!m.loop.isServing || m.held.length === 0) return;
+  for (const item of m.held.splice(0)) {
+    if (item.type === 'http') onHttp(m, item);
+    else if (item.type === 'call' || item.type === 'call-message' || item.type === 'call-half-close' || item.type === 'call-cancel')
+      onClientItem(m, item);
+  }
+}

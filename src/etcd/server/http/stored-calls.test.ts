@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { Calls } from '#etcd/server/state/calls.ts';
+import { NO_EVENT, simTime } from '#base/brand.ts';
+import { Reader, Writer } from '#base/codec.ts';
+
+it('a stored call keeps its deadline and its wish for trailers', () => {
+  const call = {
+    id: { client: 1, call: 2 },
+    method: '/m',
+    token: '',
+    event: NO_EVENT,
+    http: { kind: 'unary', started: false, takesTrailers: true },
+  } as const;
+  const [calls, w] = [new Calls(), new Writer(32)];
+  calls.open(call);
+  calls.limit(call.id, simTime(7));
+  calls.save(w);
+  const restored = Calls.restore(new Reader(w.finish()), true);
+  expect([restored.overdue(simTime(6)), restored.overdue(simTime(7))]).toEqual([[], [call]]);
+  restored.close(call.id);
+  expect(restored.nextDeadline).toBe(0);
+});

@@ -1,0 +1,67 @@
+/** What etcd refuses before it proposes or reads anything (server/etcdserver/api/v3rpc/key.go). */
+
+import { ERRORS, type ApiError, Code } from '#etcd/api/errors.ts';
+import type { VersionRules } from '#etcd/server/contract/versions.ts';
+import { hasOverlappingWrites } from '#etcd/server/kv/txn-intervals.ts';
+import {
+  RangeRequest_SortOrder,
+  RangeRequest_SortTarget,
+  type DeleteRangeRequest,
+  type PutRequest,
+  type RangeRequest,
+  type RequestOp,
+  type TxnRequest,
+} from '#etcd/api/gen/rpc.ts';
+
+/** Why a request is refused; undefined if it is well-formed. */
+export type Refusal = ApiError | undefined;
+
+const INVALID_SORT: ApiError = { code: Code.InvalidArgument, message: 'etcdserver: invalid sort option', effect: 'definite' };
+const [ORDERS, TARGETS] = [Object.values<number>(RangeRequest_SortOrder), Object.values<number>(RangeRequest_SortTarget)];
+
+export function checkRange(r: RangeRequest, rules: VersionRules): Refusal {
+  if (r.key.length === 0) return ERRORS.EmptyKey;
+  return rules.refusesUnknownSorts && !(ORDERS.includes(r.sortOrder) && TARGETS.includes(r.sortTarget)) ? INVALID_SORT : undefined;
+}
+
+export function checkPut(r: PutRequest): Refusal {
+  if (r.key.length === 0) return ERRORS.EmptyKey;
+  if (r.ignoreValue && r.value.length > 0) return ERRORS.ValueProvided;
+  if (r.ignoreLease && r.lease !== 0n) return ERRORS.LeaseProvided;
+  return undefined;
+}
+
+export const checkDelete = (r: DeleteRangeRequest): Refusal => (r.key.length === 0 ? ERRORS.EmptyKey : undefined);
+
+/** @param maxOps `--max-txn-ops`; nested transactions have what their parents leave */
+export function checkTxn(r: TxnRequest, maxOps: number, rules: VersionRules): Refusal {
+  const refusal = checkTxnShape(r, maxOps, rules);
+  if (refusal !== undefined) return refusal;
+  return hasOverlappingWrites(r.success) || hasOverlappingWrites(r.failure) ? ERRORS.DuplicateKey : undefined;
+}
+
+function checkTxnShape(r: TxnRequest, maxOps: number, rules: VersionRules): Refusal {
+  const ops = Math.max(r.compare.length, r.success.length, r.failure.length);
+  if (ops > maxOps) return ERRORS.TooManyOps;
+  if (r.compare.some((c) => c.key.length === 0)) return ERRORS.EmptyKey;
+  for (const op of [...r.success, ...r.failure]) {
+    const refusal = checkOp(op, maxOps - ops, rules);
+    if (refusal !== undefined) return refusal;
+  }
+  return undefined;
+}
+
+function checkOp(op: RequestOp, maxOps: number, rules: VersionRules): Refusal {
+  switch (op.request?.type) {
+    case 'requestRange':
+      return checkRange(op.request.value, rules);
+    case 'requestPut':
+      return checkPut(op.request.value);
+    case 'requestDeleteRange':
+      return checkDelete(op.request.value);
+    case 'requestTxn':
+      return checkTxnShape(op.request.value, maxOps, rules);
+    case undefined:
+      return ERRORS.KeyNotFound; // an empty operation, in etcd's words
+  }
+}

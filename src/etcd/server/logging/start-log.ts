@@ -1,0 +1,286 @@
+/**
+ * What a member's log says of its start besides the core's lines (embed/etcd.go, etcdserver/server.go): its settings,
+ * its backend, its listeners.
+ */
+
+import type { Plain } from '#base/plain.ts';
+import { goDuration } from '#base/text/go-duration.ts';
+import type { MemberConfig } from '#etcd/server/contract/step.ts';
+import { backendPath } from '#etcd/server/logging/backend-text.ts';
+import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
+import { formatId } from '#etcd/server/contract/ids.ts';
+import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
+import { isServedSecurely, logCertificates, logTls } from '#etcd/server/logging/tls-log.ts';
+import type { Outbox } from '#etcd/server/state/outbox.ts';
+import { knownDatabase, type Parts, type StateMachine } from '#etcd/server/state/parts.ts';
+import { metricsUrlsOf, quotaOf, type ServerSettings, settingsOf } from '#etcd/server/contract/settings.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+
+/** Files of a kind that etcd keeps (`--max-snapshots`, `--max-wals`). */
+const KEPT_FILES_MAX = 5;
+const PURGE_INTERVAL = '30s';
+const U32_MAX = 4_294_967_295;
+
+const hostOf = (url: string): string => url.replace(/^[a-z]+:\/\//, '');
+
+function compactionFields({ autoCompaction }: ServerSettings): Readonly<Record<string, Plain>> {
+  const { mode } = autoCompaction;
+  const retention =
+    mode === 'periodic'
+      ? goDuration(autoCompaction.retentionMicros)
+      : mode === 'revision'
+        ? `${autoCompaction.retentionRevisions}ns`
+        : '0s';
+  return {
+    'auto-compaction-mode': mode === 'off' ? 'periodic' : mode,
+    'auto-compaction-retention': retention,
+    'auto-compaction-interval': retention,
+  };
+}
+
+/** Settings of discovery by an etcd of version 3, which nothing here uses. */
+const DISCOVERY: Readonly<Record<string, Plain>> = {
+  'discovery-token': '',
+  'discovery-endpoints': '',
+  'discovery-dial-timeout': '2s',
+  'discovery-request-timeout': '5s',
+  'discovery-keepalive-time': '2s',
+  'discovery-keepalive-timeout': '6s',
+  'discovery-insecure-transport': true,
+  'discovery-insecure-skip-tls-verify': false,
+  'discovery-cert': '',
+  'discovery-key': '',
+  'discovery-cacert': '',
+  'discovery-user': '',
+};
+
+/** The feature gates that were given, by name. */
+function gatesOf({ settings = {} }: MemberConfig): string {
+  const gates = {
+    CompactHashCheck: settings.compactHashCheck,
+    InitialCorruptCheck: settings.initialCorruptCheck,
+    LeaseCheckpoint: settings.leaseCheckpoint,
+    LeaseCheckpointPersist: settings.leaseCheckpointPersist,
+    SetMemberLocalAddr: settings.memberLocalAddr,
+    StopGRPCServiceOnDefrag: settings.stopGrpcOnDefrag,
+    TxnModeWriteWithSharedBuffer: settings.sharedTxnBuffer,
+  };
+  return Object.entries(gates)
+    .flatMap(([name, isOn]) => (isOn === undefined ? [] : [`${name}=${isOn}`]))
+    .join(',');
+}
+
+/**
+ * The long line with every setting. Deviation: Go's version, the commit and the processors are those of the reference
+ * runs.
+ */
+function settingFields(config: MemberConfig, isInitialized: boolean): Readonly<Record<string, Plain>> {
+  const settings = settingsOf(config);
+  const { serverVersion, buildGoVersion, hasNewMethods: isNewer, logsBootstrap: isNewest } = versionRules(config);
+  const cluster = config.initialCluster.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`));
+  return {
+    'etcd-version': serverVersion,
+    'git-sha': 'Not provided (use ./build instead of go build)',
+    'go-version': buildGoVersion,
+    'go-os': 'linux',
+    'go-arch': 'amd64',
+    'max-cpu-set': 2,
+    'max-cpu-available': 2,
+    'member-initialized': isInitialized,
+    name: config.name,
+    'data-dir': config.dataDir,
+    'wal-dir': '',
+    'wal-dir-dedicated': '',
+    'member-dir': `${config.dataDir}/member`,
+    'force-new-cluster': config.forceNewCluster,
+    'heartbeat-interval': goDuration(config.heartbeatMicros),
+    'election-timeout': goDuration(config.electionMicros),
+    'initial-election-tick-advance': true,
+    'snapshot-count': config.snapshotCount,
+    'max-wals': KEPT_FILES_MAX,
+    'max-snapshots': KEPT_FILES_MAX,
+    'snapshot-catchup-entries': config.snapshotCatchUpEntries,
+    'initial-advertise-peer-urls': config.peerUrls,
+    'listen-peer-urls': config.listenPeerUrls,
+    'advertise-client-urls': config.clientUrls,
+    'listen-client-urls': config.listenClientUrls,
+    'listen-metrics-urls': metricsUrlsOf(config),
+    ...(isNewest ? { 'experimental-local-address': '' } : {}),
+    cors: ['*'],
+    'host-whitelist': ['*'],
+    'initial-cluster': isInitialized ? '' : cluster.sort().join(','),
+    'initial-cluster-state': config.initialClusterState,
+    'initial-cluster-token': isInitialized ? '' : config.initialClusterToken,
+    'quota-backend-bytes': config.quotaBackendBytes < 0 ? config.quotaBackendBytes : quotaOf(config),
+    'max-request-bytes': config.maxRequestBytes,
+    'max-concurrent-streams': U32_MAX,
+    'pre-vote': config.preVote,
+    ...(isNewest ? { 'feature-gates': gatesOf(config) } : {}),
+    'initial-corrupt-check': settings.initialCorruptCheck && !isNewest,
+    'corrupt-check-time-interval': goDuration(settings.corruptCheckMicros),
+    ...(isNewer
+      ? {
+          ...(isNewest ? {} : { 'compact-check-time-enabled': settings.compactHashCheck }),
+          'compact-check-time-interval': goDuration(settings.compactHashCheckMicros),
+        }
+      : {}),
+    ...compactionFields(settings),
+    'discovery-url': '',
+    'discovery-proxy': '',
+    ...(isNewest ? DISCOVERY : {}),
+    ...(isNewer ? { 'downgrade-check-interval': '5s' } : {}),
+    ...(isNewest
+      ? { 'max-learners': config.learnersMax, 'v2-deprecation': settings.skipV2Check === true ? 'write-only-skip-check' : 'write-only' }
+      : {}),
+  };
+}
+
+/** The first lines, up to the opened backend. */
+export function logBegin(config: MemberConfig, out: Outbox, isInitialized: boolean): void {
+  out.log('configuring-peer-listeners', { 'listen-peer-urls': config.listenPeerUrls });
+  logCertificates(config, out, 'peer', isInitialized);
+  logTls(config, out, 'peer');
+  out.log('configuring-client-listeners', { 'listen-client-urls': config.listenClientUrls });
+  logCertificates(config, out, 'client', isInitialized);
+  out.log('starting-etcd', settingFields(config, isInitialized));
+  out.log('opened-backend', { path: backendPath(config), took: '0s' });
+}
+
+/** @param index applied when the database was written last */
+export function logConsistentIndex(config: MemberConfig, out: Outbox, index: number): void {
+  if (versionRules(config).logsBootstrap) out.log('restored-index', { index });
+}
+
+/** What there is of a member before its core. */
+type Found = Pick<Parts, 'config' | 'info' | 'out' | 'machine' | 'self' | 'clusterId'>;
+
+/** How 3.6 tells what it makes a member of. */
+export function logBootstrap(m: Found): void {
+  if (!versionRules(m.config).logsBootstrap) return;
+  m.out.log('bootstrapping-cluster');
+  m.out.log('bootstrapping-storage');
+  logKnownCluster(m);
+  m.out.log('bootstrapping-raft');
+}
+
+/** What was found in a data directory. @param bytes of the snapshot's file, if there is one */
+export function logRecovered(config: MemberConfig, out: Outbox, { kv, appliedIndex }: StateMachine, commit: number, bytes?: number): void {
+  const isNewest = versionRules(config).logsBootstrap;
+  logConsistentIndex(config, out, commit);
+  if (bytes === undefined) {
+    out.log('no-snapshot');
+    if (!isNewest) return;
+  } else {
+    out.log('recovered-v2-store', { 'snapshot-index': appliedIndex, 'snapshot-size': humanBytes(bytes) });
+    if (isNewest) out.log('snapshot-backend-skipped', { 'consistent-index': commit, 'snapshot-index': appliedIndex });
+    logCompactRevision(out, kv.finishedCompactRevision);
+  }
+  const fields = {
+    'backend-size-bytes': kv.size.bytes,
+    'backend-size': humanBytes(kv.size.bytes),
+    'backend-size-in-use-bytes': kv.size.bytesInUse,
+    'backend-size-in-use': humanBytes(kv.size.bytesInUse),
+  };
+  out.log('recovered-snapshot', fields, out.cause, isNewest ? 'recovered v3 backend' : undefined);
+}
+
+function logCompactRevision(out: Outbox, revision: number): void {
+  if (revision <= 0) return;
+  const bucket = { 'meta-bucket-name': 'meta', 'meta-bucket-name-key': 'finishedCompactRev', 'restored-compact-revision': revision };
+  out.log('compact-revision-restored', bucket);
+}
+
+/** What 3.6 says of a member besides. @param who how the line calls it */
+export const learnerField = (config: MemberConfig, who: string, isLearner: boolean): Readonly<Record<string, Plain>> =>
+  versionRules(config).logsBootstrap ? { [`${who}-is-learner`]: isLearner } : {};
+
+const knownVersion = (m: Found): string | undefined => (knownDatabase(m, 0) ?? m.machine.cluster).version?.replace(/\.\d+$/, '');
+
+/** The members and the version that are known before the log is applied. */
+function logKnownCluster(m: Found): void {
+  const { config, out, machine } = m;
+  const members = knownDatabase(m, 0)?.members ?? machine.cluster.list().map((member) => ({ ...member, id: formatId(member.id) }));
+  const ids = { 'cluster-id': formatId(m.clusterId), 'local-member-id': formatId(m.self) };
+  const version = knownVersion(m);
+  if (version !== undefined) out.log('enabled-capabilities', { 'cluster-version': version });
+  for (const { id, peerUrls, isLearner } of members) {
+    const peer = { 'recovered-remote-peer-id': id, 'recovered-remote-peer-urls': peerUrls };
+    out.log('recovered-member', { ...ids, ...peer, ...learnerField(config, 'recovered-remote-peer', isLearner) });
+  }
+  if (version !== undefined) out.log('version-from-store', { 'cluster-version': version });
+}
+
+/** After the core: the store, the quota, and that it starts. */
+export function logStores(m: Parts): void {
+  const { config, out } = m;
+  const { kv } = m.machine;
+  const version = knownVersion(m);
+  if (!versionRules(config).logsBootstrap) logKnownCluster(m);
+  out.log('simple-token');
+  logCompactRevision(out, kv.finishedCompactRevision);
+  if (versionRules(config).hasNewMethods) out.log('kvstore-restored', { 'current-rev': kv.currentRevision });
+  logQuota(config, out);
+  out.log('starting-server', {
+    'local-member-id': formatId(m.self),
+    'local-server-version': versionRules(config).serverVersion,
+    ...(version === undefined ? {} : { 'cluster-id': formatId(m.clusterId) }),
+    'cluster-version': version ?? 'to_be_decided',
+  });
+}
+
+function logQuota(config: MemberConfig, out: Outbox): void {
+  const name = { 'quota-name': 'v3-applier' };
+  if (config.quotaBackendBytes < 0) {
+    out.log('quota-disabled', { ...name, 'quota-size-bytes': config.quotaBackendBytes });
+    return;
+  }
+  const bytes = quotaOf(config);
+  const fields = { ...name, 'quota-size-bytes': bytes, 'quota-size': humanBytes(bytes) };
+  out.log(config.quotaBackendBytes === 0 ? 'quota-default' : 'quota-set', fields);
+}
+
+/** What runs beside the server from then on. */
+export function logListeners(m: Parts): void {
+  const { config, out } = m;
+  const isNewer = versionRules(config).hasNewMethods;
+  // The peers' port of 3.6 speaks no gRPC.
+  if (isNewer && !versionRules(config).logsBootstrap) out.log('grpc-status', { service: '', status: 'SERVING' });
+  const purged = [
+    ['snap', 'snap.db'],
+    ['snap', 'snap'],
+    ['wal', 'wal'],
+  ] as const;
+  for (const [folder, suffix] of purged)
+    out.log('purging', { dir: `${config.dataDir}/member/${folder}`, suffix, max: KEPT_FILES_MAX, interval: PURGE_INTERVAL });
+  logTls(config, out, 'client');
+  out.log('now-serving', {
+    'local-member-id': formatId(m.self),
+    'initial-advertise-peer-urls': config.peerUrls,
+    'listen-peer-urls': config.listenPeerUrls,
+    'advertise-client-urls': config.clientUrls,
+    'listen-client-urls': config.listenClientUrls,
+    'listen-metrics-urls': metricsUrlsOf(config),
+  });
+  for (const address of metricsUrlsOf(config)) out.log('serving-metrics', { address });
+  for (const url of config.listenPeerUrls) {
+    out.log('serving-peers', { address: hostOf(url) });
+    if (isNewer) out.log('cmux', { address: hostOf(url) });
+  }
+}
+
+/** The member is published, and serves its clients. */
+export function logServing({ config, out }: Parts): void {
+  const isNewer = versionRules(config).hasNewMethods;
+  if (isNewer) {
+    out.log('ready-to-serve');
+    out.log('grpc-status', { service: '', status: 'SERVING' });
+  }
+  for (const url of config.listenClientUrls)
+    out.log(isServedSecurely(config, url) ? 'serving-securely' : 'serving-clients', {
+      ...(isNewer ? { traffic: 'grpc+http' } : {}),
+      address: hostOf(url),
+    });
+  if (isNewer) for (const line of INIT_DAEMON) out.log(line);
+}
+
+const INIT_DAEMON: readonly LogLineName[] = ['notifying-daemon', 'notified-daemon'];

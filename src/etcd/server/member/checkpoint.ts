@@ -1,0 +1,255 @@
+/**
+ * A running member as bytes: everything but its disk, its configuration and how it was started. A restored member
+ * behaves identically.
+ */
+
+import { AutoCompactor } from '#etcd/server/state/compactor.ts';
+import { SnapshotStreams, WatchStreams } from '#etcd/server/state/streams.ts';
+import type { ForwardedCall, LeaseQuestion, LeaseWait } from '#etcd/server/state/waits.ts';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { MICROS_PER_SECOND, eventIdFromNumber, logIndex, nodeId, NO_NODE, simTime } from '#base/brand.ts';
+import { toHex, type Bytes } from '#base/bytes.ts';
+import { BlockSource } from '#base/blocks.ts';
+import { DecodeError, readForm, Reader, Writer } from '#base/codec.ts';
+import { decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import { decodeWatches, encodeWatches } from '#etcd/mvcc/watch/watch-codec.ts';
+import { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
+import { restoreState, saveState } from '#etcd/raft/codec/checkpoint.ts';
+import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
+import type { Disk } from '#etcd/wal/disk.ts';
+import { decodeWalPosition, encodeWalPosition, Wal } from '#etcd/wal/wal.ts';
+import { Tokens } from '#etcd/auth/tokens.ts';
+import { readApplyJob, readBackendWork, writeApplyJob, writeBackendWork } from '#etcd/server/backend/codec.ts';
+import { crashPointOf } from '#etcd/server/contract/crash-points.ts';
+import { CorruptionChecks } from '#etcd/server/state/corruption.ts';
+import { Calls } from '#etcd/server/state/calls.ts';
+import type { InboxItem, MemberConfig, StartInfo } from '#etcd/server/contract/step.ts';
+import { InnerCalls } from '#etcd/server/state/inner-calls.ts';
+import { Metrics } from '#etcd/server/state/metrics.ts';
+import { readMachine, storeProfile, writeMachine } from '#etcd/server/snapshot/image.ts';
+import { readTransfer, writeTransfer } from '#etcd/server/cluster/leader-transfer.ts';
+import { Outbox } from '#etcd/server/state/outbox.ts';
+import { loopOf, machineOf, partsOf, type LoopState, type Parts } from '#etcd/server/state/parts.ts';
+import { Peers } from '#etcd/server/state/peers.ts';
+import { readPendingSave, writePendingSave } from '#etcd/server/state/saves.ts';
+import { Proposals } from '#etcd/server/state/proposals.ts';
+import { readCallRead, ReadLoop, writeRead } from '#etcd/server/state/reads.ts';
+import { RequestIds } from '#etcd/server/state/request-ids.ts';
+import { settingsOf } from '#etcd/server/contract/settings.ts';
+import { raftEventSink, raftSettings } from '#etcd/server/start/start.ts';
+import { V2Calls } from '#etcd/server/state/v2-calls.ts';
+import { PeerStats } from '#etcd/server/state/v2-stats.ts';
+
+/**
+ * What is written now, and the first that can be read: see "What is stored" in ARCHITECTURE.md before you change a
+ * field.
+ */
+const FORM = { oldest: 10, newest: 15 };
+/** The first in which metrics count calls. */
+const WITH_CALLS = 11;
+/** The first that knows of members with other versions. */
+const WITH_VERSIONS = 12;
+/** The first in which metrics have the times of requests. */
+const WITH_WORK = 13;
+/** The first in which calls have deadlines and take trailers, and the loop knows what it recovered. */
+const WITH_HEADERS = 14;
+/** The first with calls at the peer port, metrics of what is rare, and the peers that are apart. */
+const WITH_RARE = 15;
+
+/**
+ * @param blocks gets most of the log and the store, in blocks that are the same objects each time; undefined: all is in
+ * the result
+ */
+export function saveParts(m: Parts, blocks?: Bytes[]): Bytes {
+  const w = new Writer(8192);
+  w.u8(FORM.newest).u64(m.self).u64(m.clusterId).varint(m.out.nextEvent).varint(m.out.now).f64(m.out.wallOffset).u64(m.ids.save());
+  encodeWalPosition(w, m.wal.position);
+  w.bytes(saveState(m.raft, m.log, blocks));
+  writeMachine(w, m.machine, 'all', blocks);
+  w.bytes(encodeWatches(m.machine.kv));
+  writeLoop(w, m.loop);
+  m.proposals.save(w);
+  m.reads.save(w);
+  m.calls.save(w);
+  m.inner.save(w);
+  m.watches.save(w);
+  m.snapshots.save(w);
+  m.peers.save(w);
+  m.tokens.save(w);
+  m.metrics.save(w);
+  m.compactor.save(w);
+  m.checks.save(w);
+  m.v2.save(w);
+  m.v2Stats.save(w);
+  // Inbox items are plain data; their type has no index signature.
+  writeList(w, m.held, (out, item) => out.bytes(encodePlain(item as unknown as Plain))); // see above
+  writeList(w, m.forwarded, (out, f) =>
+    out
+      .varint(f.call.client)
+      .varint(f.call.call)
+      .varint(f.deadline)
+      .u64(f.promote ?? NO_NODE)
+      .bytes(encodePlain(f.question ?? null))
+      .bool(f.isSent ?? false),
+  );
+  // Waits are plain data; their type has no index signature.
+  writeList(w, m.leaseWaits, (out, wait) => out.bytes(encodePlain(wait as unknown as Plain))); // see above
+  writeList(w, m.transfers, writeTransfer);
+  writeList(w, m.loop.memberVersions, (out, { id, version }) => out.u64(id).text(version));
+  w.bool(m.loop.isSnapshotForced).varint(m.loop.recoveredCommit);
+  writeList(w, m.peers.apart, (out, id) => out.u64(id));
+  return w.finish();
+}
+
+/** @throws DecodeError */
+export function restoreParts(config: MemberConfig, info: StartInfo, disk: Disk, bytes: Bytes, blocks?: readonly Bytes[]): Parts {
+  const source = blocks === undefined ? undefined : new BlockSource(blocks);
+  const r = new Reader(bytes);
+  const form = readForm(r, 'member checkpoint', FORM);
+  const self = nodeId(r.u64());
+  const clusterId = r.u64();
+  const out = new Outbox(info.actor, r.varint(), simTime(r.varint()));
+  out.wallOffset = r.f64();
+  out.clusterId = clusterId;
+  const ids = RequestIds.restore(self, r.u64());
+  const wal = Wal.resume(disk, { nodeId: self, clusterId }, config.walSegmentBytes, decodeWalPosition(r));
+  const owner: { loop: LoopState | undefined } = { loop: undefined };
+  const sink = raftEventSink(out, owner);
+  const { node: raft, storage: log } = restoreState(r.copy(), raftSettings(config, self, sink), source);
+  const image = readMachine(r, config, source);
+  const machine = machineOf({
+    ...image,
+    kv: new WatchableStore({ profile: storeProfile(config), leases: image.lessor }, image.kv.state(), decodeWatches(r.copy())),
+  });
+  const loop = readLoop(r);
+  owner.loop = loop;
+  const m = partsOf({
+    config,
+    info,
+    self,
+    clusterId,
+    out,
+    raft,
+    log,
+    wal,
+    disk,
+    ids,
+    machine,
+    loop,
+    proposals: Proposals.restore(r),
+    reads: ReadLoop.restore(r),
+    calls: Calls.restore(r, form >= WITH_HEADERS),
+    inner: InnerCalls.restore(r),
+    watches: WatchStreams.restore(r),
+    snapshots: SnapshotStreams.restore(r),
+    peers: Peers.restore(r),
+    tokens: Tokens.restore(r, settingsOf(config).authTokenTtlSeconds * MICROS_PER_SECOND),
+    metrics: Metrics.restore(r, form >= WITH_CALLS, form >= WITH_WORK, form >= WITH_RARE),
+    compactor: AutoCompactor.restore(r),
+    checks: CorruptionChecks.restore(r),
+    v2: V2Calls.restore(r),
+    v2Stats: PeerStats.restore(r),
+    held: readList(r, (inner) => decodePlain(inner.copy()) as unknown as InboxItem), // what saveParts wrote
+    forwarded: readList(r, readForwarded),
+    leaseWaits: readList(r, (inner) => decodePlain(inner.copy()) as unknown as LeaseWait), // what saveParts wrote
+    transfers: readList(r, readTransfer),
+    halt: undefined,
+  });
+  if (form >= WITH_VERSIONS) {
+    loop.memberVersions = readList(r, (inner) => ({ id: nodeId(inner.u64()), version: inner.text() }));
+    loop.isSnapshotForced = r.bool();
+  }
+  if (form >= WITH_HEADERS) loop.recoveredCommit = r.varint();
+  if (form >= WITH_RARE) m.peers.apart = readList(r, (inner) => nodeId(inner.u64()));
+  if (!r.done) throw new DecodeError(`${bytes.length - r.offset} bytes after a member checkpoint`);
+  return m;
+}
+
+function readForwarded(r: Reader): ForwardedCall {
+  const waiting = { call: { client: r.varint(), call: r.varint() }, deadline: simTime(r.varint()) };
+  const promote = nodeId(r.u64());
+  const question = decodePlain(r.copy()) as LeaseQuestion | null; // what saveParts wrote
+  const isSent = r.bool();
+  if (question !== null) return { ...waiting, question, isSent };
+  return promote === NO_NODE ? waiting : { ...waiting, promote };
+}
+
+function writeLoop(w: Writer, loop: LoopState): void {
+  w.varint(loop.nextTickAt).varint(loop.tickedAt).bool(loop.isTickHeld).varint(loop.forwardTicksAt).varint(loop.lastOp);
+  writeList(w, loop.saves, writePendingSave);
+  w.varint(loop.knownCommit)
+    .varint(loop.commitEvent)
+    .u64(loop.knownLead)
+    .varint(loop.leaderLostAt)
+    .varint(loop.leaderChanges)
+    .varint(loop.electedAt)
+    .varint(loop.snapshotIndex)
+    .bool(loop.isServing);
+  w.varint(loop.versionCheckAt)
+    .varint(loop.watchSyncAt)
+    .varint(loop.backendCommitAt)
+    .varint(loop.compactionAt)
+    .varint(loop.leaseCheckAt)
+    .varint(loop.stopAt);
+  writeBackendWork(w, loop.backend);
+  writeList(w, loop.applyQueue, writeApplyJob);
+  writeList(w, loop.blockedReads, writeRead);
+  writeList(w, loop.compactWaits, (out, { call, revision }) => out.varint(call.client).varint(call.call).varint(revision));
+  w.varint(loop.syncAt)
+    .varint(loop.victimsAt)
+    .varint(loop.compactionSince)
+    .text(loop.armed ?? '');
+}
+
+const readLoop = (r: Reader): LoopState =>
+  loopOf({
+    nextTickAt: simTime(r.varint()),
+    tickedAt: simTime(r.varint()),
+    isTickHeld: r.bool(),
+    forwardTicksAt: simTime(r.varint()),
+    lastOp: r.varint(),
+    saves: readList(r, readPendingSave),
+    knownCommit: logIndex(r.varint()),
+    commitEvent: eventIdFromNumber(r.varint()),
+    knownLead: nodeId(r.u64()),
+    leaderLostAt: simTime(r.varint()),
+    leaderChanges: r.varint(),
+    electedAt: simTime(r.varint()),
+    snapshotIndex: logIndex(r.varint()),
+    isServing: r.bool(),
+    versionCheckAt: simTime(r.varint()),
+    watchSyncAt: simTime(r.varint()),
+    backendCommitAt: simTime(r.varint()),
+    compactionAt: simTime(r.varint()),
+    leaseCheckAt: simTime(r.varint()),
+    stopAt: simTime(r.varint()),
+    backend: readBackendWork(r),
+    applyQueue: readList(r, readApplyJob),
+    blockedReads: readList(r, readCallRead),
+    compactWaits: readList(r, (inner) => ({ call: { client: inner.varint(), call: inner.varint() }, revision: inner.varint() })),
+    syncAt: simTime(r.varint()),
+    victimsAt: simTime(r.varint()),
+    compactionSince: simTime(r.varint()),
+    armed: crashPointOf(r.text()),
+    memberVersions: [],
+    isSnapshotForced: false,
+    recoveredCommit: 0,
+  });
+
+const BLOCK_DIGESTS = new WeakMap<Bytes, Bytes>();
+
+function blockDigest(block: Bytes): Bytes {
+  const known = BLOCK_DIGESTS.get(block);
+  if (known !== undefined) return known;
+  const digest = sha256(block);
+  BLOCK_DIGESTS.set(block, digest);
+  return digest;
+}
+
+/** SHA-256 of {@link saveParts} and of its blocks' own, hex. */
+export function digestOf(m: Parts): string {
+  const blocks: Bytes[] = [];
+  const hash = sha256.create().update(saveParts(m, blocks));
+  for (const block of blocks) hash.update(blockDigest(block));
+  return toHex(hash.digest());
+}

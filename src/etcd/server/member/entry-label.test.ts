@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
+import { PutRequest } from '#etcd/api/gen/rpc.ts';
+import { describeEntry } from '#etcd/server/member/entry-label.ts';
+import { logIndex, term } from '#base/brand.ts';
+import { utf8 } from '#base/bytes.ts';
+
+it.each([
+  ['foo', 'foo=running'],
+  ['a\x01b', 'a\ufffdb=running'],
+  ['/registry/pods/default/web-1', '/registry…/default/web-1=running'],
+  [`/${'键'.repeat(60)}/😀`, `/${'键'.repeat(8)}…${'键'.repeat(12)}/😀=running`],
+])('the label of a put keeps the end of its key: %s', (key, label) => {
+  const data = InternalRaftRequest.encode(
+    InternalRaftRequest.create({ put: PutRequest.create({ key: utf8(key), value: utf8('running') }) }),
+  ).finish();
+  expect(describeEntry({ type: 'EntryNormal', term: term(2), index: logIndex(9), data }, () => '').label).toBe(label);
+});

@@ -1,0 +1,76 @@
+/** What an entry says, in a few letters, for the log matrix. */
+
+import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
+import { WireError } from '#etcd/api/wire.ts';
+import { bytesOfText, fromUtf8Between, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { decodeConfChange, toV2 } from '#etcd/raft/membership/conf-change-entry.ts';
+import type { Entry } from '#etcd/raft/log/entry.ts';
+import { formatId } from '#etcd/server/contract/ids.ts';
+import type { LogCellAnswer } from '#etcd/server/contract/inspection.ts';
+import { parseAttributes } from '#etcd/server/cluster/publish.ts';
+import { KEYS, VERSION_KEY } from '#etcd/server/state/v2-store.ts';
+
+const TEXT_MAX = 24;
+
+/** Replaces unprintable bytes with U+FFFD, so that the label cannot be mistaken for another key. */
+const printable = (bytes: Bytes, from: number, to: number): string =>
+  fromUtf8Between(bytes, from, to).replace(/[^\x20-\x7e\u00a0-\u{10ffff}]/gu, '\ufffd');
+
+function shortText(bytes: Bytes): string {
+  const text = printable(bytes, 0, Math.min(bytes.length, TEXT_MAX * 4));
+  return text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX - 1)}…` : text;
+}
+
+/** Letters that a long key keeps of its beginning; the rest is its end, in which keys of one prefix differ. */
+const KEY_HEAD = 9;
+
+function shortKey(key: Bytes): string {
+  const text = printable(key, 0, Math.min(key.length, TEXT_MAX * 4));
+  if (key.length <= TEXT_MAX * 4 && [...text].length <= TEXT_MAX) return text;
+  const end = printable(key, Math.max(0, key.length - TEXT_MAX * 4), key.length);
+  return `${[...text].slice(0, KEY_HEAD).join('')}…${[...end].slice(KEY_HEAD + 1 - TEXT_MAX).join('')}`;
+}
+
+const SIGNS = { 'add-node': '+', 'add-learner-node': '+', 'remove-node': '-', 'update-node': '~' } as const;
+
+/** Kind and label of an entry. @param nameOf a member's name, '' if it is not known */
+export function describeEntry(entry: Entry, nameOf: (id: bigint) => string): Pick<LogCellAnswer, 'kind' | 'label'> {
+  if (entry.type !== 'EntryNormal') {
+    const [change] = toV2(decodeConfChange(entry.type, entry.data)).changes;
+    if (change === undefined) return { kind: 'conf-change', label: 'leave joint' };
+    const name = nameOf(change.nodeId);
+    return {
+      kind: 'conf-change',
+      label: `${SIGNS[change.type]}${name === '' ? formatId(change.nodeId) : name}${change.type === 'add-learner-node' ? ' learner' : ''}`,
+    };
+  }
+  if (entry.data.length === 0) return { kind: 'empty', label: '' };
+  try {
+    return describeRequest(InternalRaftRequest.decode(entry.data), nameOf);
+  } catch (error) {
+    if (error instanceof WireError) return { kind: 'normal', label: '?' };
+    throw error;
+  }
+}
+
+function describeRequest(r: InternalRaftRequest, nameOf: (id: bigint) => string): Pick<LogCellAnswer, 'kind' | 'label'> {
+  const normal = (label: string): Pick<LogCellAnswer, 'kind' | 'label'> => ({ kind: 'normal', label });
+  if (r.put !== undefined) return normal(`${shortKey(r.put.key)}=${shortText(r.put.value)}`);
+  if (r.deleteRange !== undefined) return normal(`del ${shortKey(r.deleteRange.key)}${r.deleteRange.rangeEnd.length > 0 ? '…' : ''}`);
+  if (r.txn !== undefined) return normal('txn');
+  if (r.compaction !== undefined) return normal(`compact ${r.compaction.revision}`);
+  if (r.leaseGrant !== undefined) return normal(`lease ${formatId(r.leaseGrant.ID)} ${r.leaseGrant.TTL}s`);
+  if (r.leaseRevoke !== undefined) return normal(`revoke ${formatId(r.leaseRevoke.ID)}`);
+  if (r.leaseCheckpoint !== undefined) return normal(`checkpoint ${r.leaseCheckpoint.checkpoints.length}`);
+  if (r.alarm !== undefined) return normal('alarm');
+  if (r.v2 !== undefined) {
+    const path = textOfBytes(r.v2.Path);
+    if (path === VERSION_KEY) return { kind: 'cluster', label: `version ${textOfBytes(r.v2.Val)}` };
+    const attributes = parseAttributes(r.v2);
+    if (attributes !== undefined)
+      return { kind: 'cluster', label: `publish ${attributes.name === '' ? nameOf(attributes.id) : attributes.name}` };
+    const key = path.startsWith(KEYS) ? ` ${path.slice(KEYS.length) || '/'}` : '';
+    return normal(shortText(bytesOfText(`v2 ${r.v2.Method}${key}`)));
+  }
+  return normal('auth');
+}

@@ -1,0 +1,73 @@
+/**
+ * Maintenance.Snapshot: the database as it is now, in pieces, then its hash
+ * (server/etcdserver/api/v3rpc/maintenance.go).
+ */
+
+import type { Bytes } from '#base/bytes.ts';
+import type { Sending } from '#etcd/server/state/streams.ts';
+import { SnapshotResponse } from '#etcd/api/gen/rpc.ts';
+import { MaintenanceService } from '#etcd/api/rpc.ts';
+import { Code } from '#etcd/api/errors.ts';
+import { fail, stream } from '#etcd/server/answers/answer.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
+import { encodeImage } from '#etcd/server/snapshot/image.ts';
+import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
+import { dbSizeOf } from '#etcd/server/backend/maintenance.ts';
+import { storageVersion, type Parts } from '#etcd/server/state/parts.ts';
+import { encodeDatabase, encodeSnapshotFile } from '#etcd/server/snapshot/file.ts';
+
+/** etcd's snapshotSendBufferSize. */
+const PIECE_BYTES = 32 * 1024;
+const HASH_BYTES = 32;
+
+const sizeFields = (total: number) => ({ 'total-bytes': total, size: humanBytes(total) });
+
+function versionField(m: Parts): Readonly<Record<string, string>> {
+  const version = storageVersion(m);
+  return version === undefined ? {} : { 'storage-version': version };
+}
+
+/** The database as it lies on the disk. */
+export const databaseFile = (m: Parts): Bytes => encodeDatabase(encodeImage(m.machine), dbSizeOf(m).total);
+
+/** Takes the picture that is sent; the pieces follow as the client takes them. */
+export function sendSnapshot(m: Parts, call: OpenCall): void {
+  const file = encodeSnapshotFile(databaseFile(m));
+  m.out.log('snapshot-sending', { ...sizeFields(file.length - HASH_BYTES), ...versionField(m) }, call.event);
+  m.snapshots.add({ call: call.id, file, sent: 0 });
+}
+
+/** Sends pieces of the snapshots as far as their clients take them. */
+export function deliverSnapshots(m: Parts): void {
+  for (const sending of m.snapshots.all()) {
+    const call = m.calls.get(sending.call);
+    if (call === undefined) m.snapshots.remove(sending.call);
+    else while (m.calls.hasRoom(call.id) && !sendPiece(m, call, sending));
+  }
+}
+
+/** @returns whether that was the last one */
+function sendPiece(m: Parts, call: OpenCall, sending: Sending): boolean {
+  const { file, sent } = sending;
+  const total = file.length - HASH_BYTES;
+  const isHash = sent === total;
+  const end = isHash ? file.length : Math.min(sent + PIECE_BYTES, total);
+  const size = sizeFields(total);
+  const event = isHash ? m.out.log('snapshot-checksum', { 'total-bytes': total, 'checksum-size': HASH_BYTES }, call.event) : call.event;
+  const piece = SnapshotResponse.create({
+    remainingBytes: BigInt(isHash ? 0 : total - end),
+    blob: file.slice(sent, end),
+    version: storageVersion(m) ?? '',
+  });
+  stream(m, call, MaintenanceService.Snapshot, piece, event);
+  sending.sent = end;
+  if (!isHash) return false;
+  m.snapshots.remove(call.id);
+  fail(
+    m,
+    call.id,
+    { code: Code.OK, message: '' },
+    m.out.log('snapshot-sent', { ...size, took: storageVersion(m) === undefined ? 'now' : '0s', ...versionField(m) }, event),
+  );
+  return true;
+}

@@ -1,0 +1,239 @@
+/**
+ * Starting a member (server/etcdserver): what lies in its data directory, or is begun there (data-directory.ts), gets a
+ * Raft core and a storage loop, and the member tells the cluster of itself.
+ */
+
+import { AutoCompactor } from '#etcd/server/state/compactor.ts';
+import { SnapshotStreams, WatchStreams } from '#etcd/server/state/streams.ts';
+import { MICROS_PER_SECOND, logIndex, NO_EVENT, NO_NODE, simTime, type NodeId } from '#base/brand.ts';
+import { createPrng } from '#base/prng.ts';
+import type { RaftEvent } from '#etcd/raft/event.ts';
+import { encodeEvent } from '#etcd/raft/codec/event-codec.ts';
+import { RawNode } from '#etcd/raft/raw-node.ts';
+import type { RaftConfig } from '#etcd/raft/start.ts';
+import type { Disk } from '#etcd/wal/disk.ts';
+import { hasWal } from '#etcd/wal/wal.ts';
+import { breaks, coreBroken } from '#etcd/server/contract/broken-rules.ts';
+import { Tokens } from '#etcd/auth/tokens.ts';
+import { IDLE } from '#etcd/server/state/backend.ts';
+import { Calls } from '#etcd/server/state/calls.ts';
+import type { MemberConfig, StartInfo } from '#etcd/server/contract/step.ts';
+import { logBegin, logBootstrap, logConsistentIndex, logListeners, logStores } from '#etcd/server/logging/start-log.ts';
+import { formatId } from '#etcd/server/contract/ids.ts';
+import { InnerCalls } from '#etcd/server/state/inner-calls.ts';
+import { STOP_DELAY_MICROS } from '#etcd/server/cluster/peer-notice.ts';
+import { Metrics } from '#etcd/server/state/metrics.ts';
+import type { Outbox } from '#etcd/server/state/outbox.ts';
+import { loopOf, machineOf, OLDEST_STORAGE, partsOf, type LoopState, type Parts, type StateMachine } from '#etcd/server/state/parts.ts';
+import { Peers } from '#etcd/server/state/peers.ts';
+import { Proposals } from '#etcd/server/state/proposals.ts';
+import { freshChecks } from '#etcd/server/cluster/corruption-check.ts';
+import { publish } from '#etcd/server/cluster/publish.ts';
+import { ReadLoop } from '#etcd/server/state/reads.ts';
+import { RequestIds } from '#etcd/server/state/request-ids.ts';
+import { begin, recover } from '#etcd/server/start/data-directory.ts';
+import { settingsOf } from '#etcd/server/contract/settings.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import { isOlder, OLDER_THAN_CLUSTER } from '#etcd/server/cluster/version-monitor.ts';
+import { StartError } from '#etcd/server/start/checks.ts';
+import { electionTicks, forwardTicks, tickFields } from '#etcd/server/loop/storage-loop.ts';
+import { momentOf, wallMicrosOf } from '#etcd/server/contract/time-of-day.ts';
+import { V2Calls } from '#etcd/server/state/v2-calls.ts';
+import { PeerStats } from '#etcd/server/state/v2-stats.ts';
+import { hasUserKeys, lookUpCluster } from '#etcd/server/state/v2-store.ts';
+
+/**
+ * Time after which a started member with peers lets most of its election timeout pass at once (etcd polls its
+ * connections that often), µs.
+ */
+const FORWARD_DELAY_MICROS = 50_000;
+/** Limits of the core as etcd sets them. */
+const MESSAGE_BYTES_MAX = 1024 * 1024;
+const INFLIGHT_MESSAGES_MAX = 512;
+
+/** The core's settings. @param out where its events go */
+export function raftSettings(
+  config: MemberConfig,
+  self: NodeId,
+  onEvent: (event: RaftEvent) => void,
+): Omit<RaftConfig, 'storage' | 'prng'> {
+  return {
+    id: self,
+    electionTicks: Math.round(config.electionMicros / config.heartbeatMicros),
+    heartbeatTicks: 1,
+    asyncStorageWrites: config.storage === 'async',
+    maxSizePerMessage: MESSAGE_BYTES_MAX,
+    maxInflightMessages: INFLIGHT_MESSAGES_MAX,
+    checkQuorum: config.checkQuorum && !breaks(config, 'no-check-quorum'),
+    preVote: config.preVote && !breaks(config, 'no-pre-vote'),
+    disableConfChangeValidation: breaks(config, 'many-conf-changes'),
+    onEvent,
+    broken: coreBroken(config),
+  };
+}
+
+/** Puts the core's events into the trace. @param owner its loop is set as soon as there is one */
+export function raftEventSink(out: Outbox, owner: { readonly loop: LoopState | undefined }): (event: RaftEvent) => void {
+  return (event) => {
+    const id = out.emit('raft', { event: encodeEvent(event) });
+    out.lastRaft = id;
+    if (event.type === 'commit-advanced' && owner.loop !== undefined) owner.loop.commitEvent = id;
+  };
+}
+
+const freshLoop = (config: MemberConfig, info: StartInfo, machine: StateMachine): LoopState =>
+  loopOf({
+    nextTickAt: simTime(info.now + config.heartbeatMicros),
+    tickedAt: info.now,
+    isTickHeld: false,
+    forwardTicksAt: simTime(0),
+    lastOp: 0,
+    saves: [],
+    knownCommit: logIndex(0),
+    commitEvent: NO_EVENT,
+    knownLead: NO_NODE,
+    leaderLostAt: info.now,
+    leaderChanges: 0,
+    electedAt: simTime(0),
+    snapshotIndex: machine.appliedIndex,
+    isServing: false,
+    versionCheckAt: simTime(0),
+    watchSyncAt: simTime(0),
+    victimsAt: simTime(0),
+    compactionSince: info.now,
+    backendCommitAt: simTime(0),
+    // A compaction whose physical pass was not finished goes on (etcd's restore schedules it again).
+    compactionAt: simTime(machine.kv.isCompacting ? info.now : 0),
+    backend: IDLE,
+    applyQueue: [],
+    blockedReads: [],
+    compactWaits: [],
+    leaseCheckAt: simTime(0),
+    stopAt: simTime(0),
+    syncAt: simTime(0),
+    armed: undefined,
+    memberVersions: [],
+    isSnapshotForced: false,
+    recoveredCommit: 0,
+  });
+
+const DISALLOWED_V2 = 'detected disallowed custom content in v2store for stage --v2-deprecation=write-only';
+
+function refuseBootstrap(out: Outbox, error: string): never {
+  out.log('bootstrap-failed', { error });
+  throw new StartError(error);
+}
+
+function checkStorageVersion(config: MemberConfig, { migratedTo }: StartInfo, out: Outbox): void {
+  const { hasStorageVersion, clusterVersion } = versionRules(config);
+  if (!hasStorageVersion || migratedTo === undefined || [OLDEST_STORAGE, clusterVersion].includes(migratedTo)) return;
+  const error = `version "${migratedTo}" is not supported`;
+  out.log('schema-invalid', { error });
+  refuseBootstrap(out, error);
+}
+
+/** Starts a member on its disk. @throws StartError when etcd would refuse to start */
+export function startParts(config: MemberConfig, info: StartInfo, disk: Disk, out: Outbox): Parts {
+  logBegin(config, out, hasWal(disk));
+  checkStorageVersion(config, info, out);
+  const { wal, log, machine, isFresh, entries } = hasWal(disk) ? recover(config, disk, out) : begin(config, info, disk);
+  const { version } = machine.cluster;
+  if (version !== undefined && isOlder(versionRules(config).serverVersion, version)) throw new StartError(OLDER_THAN_CLUSTER);
+  if (!versionRules(config).hasV2 && hasUserKeys(machine.v2)) {
+    if (settingsOf(config).skipV2Check !== true) {
+      out.log('illegal-v2-content', { error: DISALLOWED_V2 });
+      refuseBootstrap(out, DISALLOWED_V2);
+    }
+    out.log('v2-check-skipped');
+  }
+  const members: readonly { readonly isLearner: boolean }[] = info.database?.members ?? machine.cluster.list();
+  const learners = members.filter(({ isLearner }) => isLearner).length;
+  if (versionRules(config).countsLearnersAtStart && learners > config.learnersMax)
+    refuseBootstrap(out, 'membership: too many learner members in cluster');
+  machine.kv.interruptCompactions();
+  if (!isFresh) lookUpCluster(machine.v2);
+  const known = wal.metadata;
+  const id = known.nodeId;
+  out.clusterId = known.clusterId;
+  const { hardState } = log.initialState();
+  const found = { config, info, out, machine, self: id, clusterId: known.clusterId };
+  if (isFresh) {
+    logConsistentIndex(config, out, 0);
+    logBootstrap(found);
+    out.log('starting-local-member', { 'local-member-id': formatId(id), 'cluster-id': formatId(known.clusterId) });
+  } else {
+    if (versionRules(config).logsBootstrap) out.log('bootstrapping-wal');
+    out.log('restarting-local-member', {
+      'cluster-id': formatId(known.clusterId),
+      'local-member-id': formatId(id),
+      'commit-index': hardState.commit,
+    });
+    out.emit('recovered', {
+      snapshotIndex: machine.appliedIndex,
+      entries,
+      lastIndex: log.lastIndex(),
+      term: hardState.term,
+      commit: hardState.commit,
+    });
+    logBootstrap(found);
+  }
+  if (versionRules(config).logsBootstrap) out.log('bootstrapped');
+  const loop = freshLoop(config, info, machine);
+  if (!isFresh) loop.recoveredCommit = hardState.commit;
+  const sink = raftEventSink(out, { loop });
+  const prng = createPrng(config.seed, `election/${config.name}/${info.incarnation}`);
+  const raft = RawNode.start({ ...raftSettings(config, id, sink), storage: log, prng, applied: machine.appliedIndex });
+  const ids = RequestIds.create(id, wallMicrosOf(config, momentOf(out)) / 1000);
+  const m = partsOf({
+    config,
+    info,
+    self: id,
+    clusterId: known.clusterId,
+    out,
+    raft,
+    log,
+    wal,
+    disk,
+    ids,
+    proposals: new Proposals(),
+    reads: new ReadLoop(ids.next()),
+    calls: new Calls(),
+    inner: new InnerCalls(),
+    watches: new WatchStreams(),
+    snapshots: new SnapshotStreams(),
+    peers: new Peers(),
+    metrics: new Metrics(),
+    compactor: new AutoCompactor(info.now, settingsOf(config).autoCompaction, machine.kv.currentRevision),
+    checks: freshChecks({ config, out }, !isFresh),
+    tokens: new Tokens(settingsOf(config).authTokenTtlSeconds * MICROS_PER_SECOND),
+    v2: new V2Calls(),
+    v2Stats: new PeerStats(momentOf(out)),
+    machine: machineOf(machine),
+    loop,
+    held: [],
+    forwarded: [],
+    leaseWaits: [],
+    transfers: [],
+    halt: undefined,
+  });
+  logStores(m);
+  // Its peers tell etcd's at once; a removed member asks nothing of anybody here.
+  if (machine.cluster.isRemoved(id)) loop.stopAt = simTime(info.now + STOP_DELAY_MICROS);
+  adjustTicks(m);
+  logListeners(m);
+  publish(m, out.cause);
+  return m;
+}
+
+/** Lets most of the first election timeout pass at once: nobody is there to wait for (etcd's adjustTicks). */
+function adjustTicks(m: Parts): void {
+  const members = Math.max(m.machine.cluster.size, m.config.initialCluster.length);
+  if (members > 1) {
+    m.loop.forwardTicksAt = simTime(m.out.now + FORWARD_DELAY_MICROS);
+    m.out.log('election-tick-advance', { 'election-ticks': electionTicks(m) });
+    return;
+  }
+  const ticks = electionTicks(m) - 1;
+  m.out.log('single-node-fast-forward', { 'local-member-id': formatId(m.self), ...tickFields(m, ticks) });
+  forwardTicks(m, ticks);
+}

@@ -1,0 +1,165 @@
+/**
+ * The open calls of clients. Plain data; bounded by the clients, whose own number of open calls is bounded by the
+ * world.
+ */
+
+import { eventIdFromNumber, simTime, type EventId, type SimTime } from '#base/brand.ts';
+import type { Reader, Writer } from '#base/codec.ts';
+import type { CallId } from '#etcd/server/contract/step.ts';
+
+/** How a call that came over HTTP is answered. */
+export interface HttpCall {
+  readonly kind: 'unary' | 'stream' | 'health' | 'probe' | 'v2' | 'peer';
+  /** The head of the answer is sent. */
+  readonly started: boolean;
+  /** `TE: trailers`. */
+  readonly takesTrailers?: boolean;
+  /** Of a probe: whether it wants all lines, and those of the checks that are done. */
+  readonly verbose?: boolean;
+  readonly lines?: readonly string[];
+}
+
+export interface OpenCall {
+  readonly id: CallId;
+  /** gRPC path. */
+  readonly method: string;
+  /** The auth token it came with, or ''. */
+  readonly token: string;
+  /** The trace event of its arrival. */
+  readonly event: EventId;
+  /** The client says no more. */
+  readonly halfClosed?: boolean;
+  /** Metadata `hasleader: true`. */
+  readonly requireLeader?: boolean;
+  /** Absent for a call over gRPC. */
+  readonly http?: HttpCall;
+}
+
+/**
+ * Bytes of a stream's answers that may be on their way without having been taken: gRPC-Go's write quota of 64 KiB in
+ * the server and the receiver's window of 65,535 bytes. Beyond it a sender waits, so a slow client costs a member no
+ * more than that.
+ */
+export const SEND_WINDOW_BYTES = 64 * 1024 + 65_535;
+
+const KINDS = ['unary', 'stream', 'health', 'probe', 'v2', 'peer'] as const;
+
+/** One text per call id. */
+export const callKey = (id: CallId): string => `${id.client}/${id.call}`;
+
+/** Mutable; owned by the member. */
+export class Calls {
+  readonly #open = new Map<string, OpenCall>();
+  readonly #requiringLeader = new Set<string>();
+  /** Bytes sent on streams that their clients have not taken. */
+  readonly #untaken = new Map<string, number>();
+  /** When calls with a `Grpc-Timeout` end. */
+  readonly #deadlines = new Map<string, SimTime>();
+
+  get size(): number {
+    return this.#open.size;
+  }
+
+  /** Whether any open call needs a leader. */
+  get someRequireLeader(): boolean {
+    return this.#requiringLeader.size > 0;
+  }
+
+  /** Open calls that need a leader, in the order of their opening. */
+  requiringLeader(): readonly OpenCall[] {
+    return [...this.#requiringLeader].flatMap((key) => this.#open.get(key) ?? []);
+  }
+
+  ofMethod(path: string): readonly OpenCall[] {
+    return [...this.#open.values()].filter(({ method }) => method === path);
+  }
+
+  open(call: OpenCall): void {
+    this.#open.set(callKey(call.id), call);
+    if (call.requireLeader === true) this.#requiringLeader.add(callKey(call.id));
+  }
+
+  get(id: CallId): OpenCall | undefined {
+    return this.#open.get(callKey(id));
+  }
+
+  close(id: CallId): void {
+    const key = callKey(id);
+    this.#open.delete(key);
+    this.#requiringLeader.delete(key);
+    this.#untaken.delete(key);
+    this.#deadlines.delete(key);
+  }
+
+  /** Gives a call a deadline, if it is still open. */
+  limit(id: CallId, at: SimTime): void {
+    if (this.#open.has(callKey(id))) this.#deadlines.set(callKey(id), at);
+  }
+
+  /** 0: no call has one. */
+  get nextDeadline(): SimTime {
+    return simTime(this.#deadlines.size === 0 ? 0 : Math.min(...this.#deadlines.values()));
+  }
+
+  overdue(now: SimTime): readonly OpenCall[] {
+    if (this.#deadlines.size === 0) return [];
+    return [...this.#deadlines].flatMap(([key, at]) => (at <= now ? (this.#open.get(key) ?? []) : []));
+  }
+
+  /** An answer went out on a stream. */
+  sent(id: CallId, bytes: number): void {
+    const key = callKey(id);
+    this.#untaken.set(key, (this.#untaken.get(key) ?? 0) + bytes);
+  }
+
+  /** A client has taken some of what was sent. */
+  taken(id: CallId, bytes: number): void {
+    const key = callKey(id);
+    const left = (this.#untaken.get(key) ?? 0) - bytes;
+    if (left > 0) this.#untaken.set(key, left);
+    else this.#untaken.delete(key);
+  }
+
+  /** Whether a stream takes another answer now; the last one may go beyond its window, as with gRPC's quota. */
+  hasRoom(id: CallId): boolean {
+    return this.#untaken.size === 0 || (this.#untaken.get(callKey(id)) ?? 0) < SEND_WINDOW_BYTES;
+  }
+
+  save(w: Writer): void {
+    w.varint(this.#open.size);
+    for (const { id, method, token, event, http, requireLeader, halfClosed } of this.#open.values()) {
+      w.varint(id.client).varint(id.call).text(method).text(token).varint(event);
+      w.bool(requireLeader ?? false).bool(halfClosed ?? false);
+      w.u8(http === undefined ? 0 : KINDS.indexOf(http.kind) + 1).bool(http?.started ?? false);
+      w.varint(this.#untaken.get(callKey(id)) ?? 0);
+      w.bool(http?.takesTrailers ?? false).varint(this.#deadlines.get(callKey(id)) ?? 0);
+      if (http?.kind === 'probe') w.bool(http.verbose ?? false).text((http.lines ?? []).join('\n'));
+    }
+  }
+
+  /** @param hasHeaders whether the form has what the gateway's headers ask for @throws DecodeError */
+  static restore(r: Reader, hasHeaders: boolean): Calls {
+    const calls = new Calls();
+    for (let n = r.varint(); n > 0; n--) {
+      const id = { client: r.varint(), call: r.varint() };
+      const plain = { id, method: r.text(), token: r.text(), event: eventIdFromNumber(r.varint()) };
+      const leading = r.bool() ? { ...plain, requireLeader: true } : plain;
+      const call = r.bool() ? { ...leading, halfClosed: true } : leading;
+      const kind = KINDS[r.u8() - 1];
+      const started = r.bool();
+      const untaken = r.varint();
+      if (untaken > 0) calls.sent(id, untaken);
+      const trailers = hasHeaders && r.bool() ? { takesTrailers: true } : {};
+      const deadline = hasHeaders ? r.varint() : 0;
+      if (deadline > 0) calls.#deadlines.set(callKey(id), simTime(deadline));
+      if (kind === undefined) calls.open(call);
+      else if (kind !== 'probe') calls.open({ ...call, http: { kind, started, ...trailers } });
+      else {
+        const verbose = r.bool();
+        const text = r.text();
+        calls.open({ ...call, http: { kind, started, verbose, lines: text === '' ? [] : text.split('\n') } });
+      }
+    }
+    return calls;
+  }
+}

@@ -1,0 +1,60 @@
+/** Where automatic compaction stands (backend/auto-compaction.ts). */
+
+import type { AutoCompaction } from '#etcd/server/contract/settings.ts';
+import type { Reader, Writer } from '#base/codec.ts';
+import { MICROS_PER_SECOND, simTime, type SimTime } from '#base/brand.ts';
+
+const REVISION_INTERVAL_MICROS = 300 * MICROS_PER_SECOND;
+
+export const HOUR_MICROS = 3600 * MICROS_PER_SECOND;
+
+/** Looks in a period. */
+const LOOKS = 10;
+
+/** Mutable; owned by the member. Bounded: a note for each look within the period. */
+export class AutoCompactor {
+  /** When it looks next; 0: it is off. */
+  at: SimTime;
+  /** Revisions at the last looks, oldest first; the first is the one to compact. */
+  notes: number[];
+  /** The last revision that was compacted. */
+  lastRevision = 0;
+  lastSuccess: SimTime;
+  /** Before the first compaction a whole period passes, afterwards at most an hour. */
+  isFirst = true;
+  /** The revision that is being compacted, and since when; 0: none. */
+  asked = 0;
+  askedAt: SimTime = simTime(0);
+
+  /** @param revision of the store now */
+  constructor(now: SimTime, settings: AutoCompaction, revision: number) {
+    this.notes = [revision];
+    this.at = settings.mode === 'off' ? simTime(0) : simTime(now + pauseOf(settings));
+    this.lastSuccess = now;
+  }
+
+  save(w: Writer): void {
+    w.varint(this.at).varint(this.lastRevision).varint(this.lastSuccess).bool(this.isFirst).varint(this.asked).varint(this.askedAt);
+    w.varint(this.notes.length);
+    for (const note of this.notes) w.varint(note);
+  }
+
+  /** @throws DecodeError */
+  static restore(r: Reader): AutoCompactor {
+    const compactor = new AutoCompactor(simTime(0), { mode: 'off' }, 0);
+    compactor.at = simTime(r.varint());
+    compactor.lastRevision = r.varint();
+    compactor.lastSuccess = simTime(r.varint());
+    compactor.isFirst = r.bool();
+    compactor.asked = r.varint();
+    compactor.askedAt = simTime(r.varint());
+    compactor.notes = Array.from({ length: r.varint() }, () => r.varint());
+    return compactor;
+  }
+}
+
+/** µs between two looks. */
+export function pauseOf(settings: AutoCompaction): number {
+  if (settings.mode !== 'periodic') return REVISION_INTERVAL_MICROS;
+  return Math.max(1, Math.floor(Math.min(settings.retentionMicros, HOUR_MICROS) / LOOKS));
+}

@@ -1,0 +1,248 @@
+/**
+ * What a member counts for `/metrics`, from its start on: a restart counts from zero, as a process does. Counters only;
+ * everything else on the page is read from the state when it is asked for.
+ */
+
+import { nodeId, type NodeId } from '#base/brand.ts';
+import type { Reader, Writer } from '#base/codec.ts';
+
+/** In the order of their encoding. */
+const COUNTERS = [
+  'slowApplies',
+  'proposalsFailed',
+  'leasesGranted',
+  'leasesRenewed',
+  'leasesRevoked',
+  'leasesExpired',
+  'puts',
+  'putBytes',
+  'deletes',
+  'ranges',
+  'txns',
+  'events',
+  'compactedKeys',
+  'clientReceivedBytes',
+  'clientSentBytes',
+  'heartbeatFailures',
+  'slowReadIndexes',
+  'readIndexesFailed',
+  'healthSuccess',
+  'healthFailures',
+  'walBytes',
+] as const;
+export type Counter = (typeof COUNTERS)[number];
+
+const HISTOGRAMS = ['walFsync', 'backendCommit', 'snapshotFsync'] as const;
+type HistogramName = (typeof HISTOGRAMS)[number];
+
+/** Upper bounds in µs: from 1 ms on, each twice the last, as etcd's histograms of disks have them. */
+export const BUCKETS_MICROS: readonly number[] = Array.from({ length: 14 }, (_, i) => 1000 * 2 ** i);
+
+/** Bounds of round trips: from 0.1 ms on. */
+export const TRIP_BUCKETS_MICROS: readonly number[] = Array.from({ length: 16 }, (_, i) => 100 * 2 ** i);
+
+/** Bounds of applying and reading: from 0.1 ms on. */
+export const WORK_BUCKETS_MICROS: readonly number[] = Array.from({ length: 20 }, (_, i) => 100 * 2 ** i);
+
+/** Bounds of the histograms that have their own. */
+export const OWN_BUCKETS_MICROS = {
+  defragment: Array.from({ length: 13 }, (_, i) => 100_000 * 2 ** i),
+  leaseTtl: Array.from({ length: 24 }, (_, i) => 1_000_000 * 2 ** i),
+} as const;
+const RARE = ['defragment', 'leaseTtl'] as const;
+type RareName = (typeof RARE)[number];
+
+export interface Histogram {
+  /** Observations up to each bound, the greater ones not included. */
+  readonly counts: readonly number[];
+  readonly count: number;
+  readonly sumMicros: number;
+}
+
+interface Observed {
+  readonly counts: number[];
+  count: number;
+  sumMicros: number;
+}
+
+const fresh = (bounds = BUCKETS_MICROS): Observed => ({ counts: bounds.map(() => 0), count: 0, sumMicros: 0 });
+
+function observeIn(histogram: Observed, bounds: readonly number[], micros: number): void {
+  histogram.count++;
+  histogram.sumMicros += micros;
+  for (let i = 0; i < bounds.length; i++) if (micros <= (bounds[i] ?? 0)) histogram.counts[i] = (histogram.counts[i] ?? 0) + 1;
+}
+
+function saveHistogram(w: Writer, { counts, count, sumMicros }: Histogram): void {
+  w.varint(count).varint(sumMicros);
+  for (const n of counts) w.varint(n);
+}
+
+const readHistogram = (r: Reader, bounds: readonly number[]): Observed => ({
+  count: r.varint(),
+  sumMicros: r.varint(),
+  counts: bounds.map(() => r.varint()),
+});
+
+function savePerPeer(w: Writer, ...all: readonly ReadonlyMap<NodeId, number>[]): void {
+  for (const counts of all) {
+    w.varint(counts.size);
+    for (const [id, n] of counts) w.u64(id).varint(n);
+  }
+}
+
+function readPerPeer(r: Reader, ...all: readonly Map<NodeId, number>[]): void {
+  for (const counts of all) for (let n = r.varint(); n > 0; n--) counts.set(nodeId(r.u64()), r.varint());
+}
+
+/** What became of the calls of one method. */
+export interface MethodCounts {
+  started: number;
+  received: number;
+  sent: number;
+  /** By code. */
+  readonly handled: Map<number, number>;
+}
+
+/** Mutable; owned by the member. */
+export class Metrics {
+  readonly #counters = new Map<Counter, number>();
+  readonly #histograms = new Map<HistogramName, Observed>();
+  /** Calls of clients by the path of their method. */
+  readonly calls = new Map<string, MethodCounts>();
+  /** How long it takes to a peer and back. */
+  readonly roundTrips = new Map<NodeId, Observed>();
+  /** How long requests took, by etcd's name of the operation. */
+  readonly succeeded = new Map<string, Observed>();
+  readonly failed = new Map<string, Observed>();
+  /** Bytes sent to and received from each peer. */
+  readonly sentTo = new Map<NodeId, number>();
+  readonly receivedFrom = new Map<NodeId, number>();
+
+  /** How often the connection to a peer broke, and how often a message did not get there. */
+  readonly disconnects = new Map<NodeId, number>();
+  readonly sendFailures = new Map<NodeId, number>();
+  readonly rare = { defragment: fresh(OWN_BUCKETS_MICROS.defragment), leaseTtl: fresh(OWN_BUCKETS_MICROS.leaseTtl) };
+  /** Learners that this member promoted as the leader. */
+  promotions = 0;
+  /** When the last compaction ended, Unix seconds. */
+  compactedAt = 0;
+
+  /** A peer cannot be reached. @param wasActive until now it could */
+  missed(peer: NodeId, wasActive: boolean): void {
+    this.sendFailures.set(peer, (this.sendFailures.get(peer) ?? 0) + 1);
+    if (wasActive) this.disconnects.set(peer, (this.disconnects.get(peer) ?? 0) + 1);
+  }
+
+  /** The sum stops where whole numbers do: one lease may last for centuries. */
+  observeRare(name: RareName, micros: number): void {
+    const histogram = this.rare[name];
+    observeIn(histogram, OWN_BUCKETS_MICROS[name], micros);
+    histogram.sumMicros = Math.min(histogram.sumMicros, Number.MAX_SAFE_INTEGER);
+  }
+
+  add(name: Counter, amount = 1): void {
+    this.#counters.set(name, this.value(name) + amount);
+  }
+
+  value(name: Counter): number {
+    return this.#counters.get(name) ?? 0;
+  }
+
+  sent(to: NodeId, bytes: number): void {
+    this.sentTo.set(to, (this.sentTo.get(to) ?? 0) + bytes);
+  }
+
+  received(from: NodeId, bytes: number): void {
+    this.receivedFrom.set(from, (this.receivedFrom.get(from) ?? 0) + bytes);
+  }
+
+  /** Something took so long, µs. */
+  observe(name: HistogramName, micros: number): void {
+    const histogram = this.#histograms.get(name) ?? fresh();
+    this.#histograms.set(name, histogram);
+    observeIn(histogram, BUCKETS_MICROS, micros);
+  }
+
+  callsOf(method: string): MethodCounts {
+    const known = this.calls.get(method);
+    if (known !== undefined) return known;
+    const counts = { started: 0, received: 0, sent: 0, handled: new Map<number, number>() };
+    this.calls.set(method, counts);
+    return counts;
+  }
+
+  /** A call has ended. */
+  handled(method: string, code: number): void {
+    const { handled } = this.callsOf(method);
+    handled.set(code, (handled.get(code) ?? 0) + 1);
+  }
+
+  /** A probe came back. */
+  wentRound(peer: NodeId, micros: number): void {
+    const trips = this.roundTrips.get(peer) ?? fresh(TRIP_BUCKETS_MICROS);
+    this.roundTrips.set(peer, trips);
+    observeIn(trips, TRIP_BUCKETS_MICROS, micros);
+  }
+
+  /** A request was applied, or a range read. Only waiting takes virtual time. */
+  worked(operation: string, isOk: boolean, micros: number): void {
+    const all = isOk ? this.succeeded : this.failed;
+    const times = all.get(operation) ?? fresh(WORK_BUCKETS_MICROS);
+    all.set(operation, times);
+    observeIn(times, WORK_BUCKETS_MICROS, micros);
+  }
+
+  histogram(name: HistogramName): Histogram {
+    return this.#histograms.get(name) ?? fresh();
+  }
+
+  save(w: Writer): void {
+    for (const name of COUNTERS) w.varint(this.value(name));
+    for (const name of HISTOGRAMS) saveHistogram(w, this.histogram(name));
+    savePerPeer(w, this.sentTo, this.receivedFrom);
+    w.varint(this.calls.size);
+    for (const [method, { started, received, sent, handled }] of this.calls) {
+      w.text(method).varint(started).varint(received).varint(sent).varint(handled.size);
+      for (const [code, n] of handled) w.varint(code).varint(n);
+    }
+    w.varint(this.roundTrips.size);
+    for (const [peer, trips] of this.roundTrips) saveHistogram(w.u64(peer), trips);
+    for (const all of [this.succeeded, this.failed]) {
+      w.varint(all.size);
+      for (const [operation, times] of all) saveHistogram(w.text(operation), times);
+    }
+    savePerPeer(w, this.disconnects, this.sendFailures);
+    for (const name of RARE) saveHistogram(w, this.rare[name]);
+    w.varint(this.promotions).f64(this.compactedAt);
+  }
+
+  /**
+   * @param hasCalls what was written before calls and round trips were counted has none
+   * @param hasWork the same for the times of requests
+   * @param hasRare the same for lost peers, promotions and what else is rare
+   * @throws DecodeError
+   */
+  static restore(r: Reader, hasCalls = true, hasWork = true, hasRare = true): Metrics {
+    const metrics = new Metrics();
+    for (const name of COUNTERS) metrics.add(name, r.varint());
+    for (const name of HISTOGRAMS) metrics.#histograms.set(name, readHistogram(r, BUCKETS_MICROS));
+    readPerPeer(r, metrics.sentTo, metrics.receivedFrom);
+    if (!hasCalls) return metrics;
+    for (let n = r.varint(); n > 0; n--) {
+      const counts = metrics.callsOf(r.text());
+      Object.assign(counts, { started: r.varint(), received: r.varint(), sent: r.varint() });
+      for (let codes = r.varint(); codes > 0; codes--) counts.handled.set(r.varint(), r.varint());
+    }
+    for (let n = r.varint(); n > 0; n--) metrics.roundTrips.set(nodeId(r.u64()), readHistogram(r, TRIP_BUCKETS_MICROS));
+    if (!hasWork) return metrics;
+    for (const all of [metrics.succeeded, metrics.failed])
+      for (let n = r.varint(); n > 0; n--) all.set(r.text(), readHistogram(r, WORK_BUCKETS_MICROS));
+    if (!hasRare) return metrics;
+    readPerPeer(r, metrics.disconnects, metrics.sendFailures);
+    for (const name of RARE) metrics.rare[name] = readHistogram(r, OWN_BUCKETS_MICROS[name]);
+    metrics.promotions = r.varint();
+    metrics.compactedAt = r.f64();
+    return metrics;
+  }
+}

@@ -1,7 +1,0 @@
-import { expect, it } from 'vitest';
-import { nonEmpty } from '#kernel/testing/non-empty.ts';
-
-it('returns the cases, and throws if there are none', () => {
-  expect(nonEmpty(['a.txt'], 'recordings')).toEqual(['a.txt']);
-  expect(() => nonEmpty([], 'recordings')).toThrow('found no recordings');
-});

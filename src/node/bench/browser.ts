@@ -1,0 +1,103 @@
+/**
+ * What a visitor feels, in Chromium: members in workers writing as fast as they can, the time until three members live,
+ * and the page's work for a frame. Serves the built site (dist, built if missing) and the harness of the browser tests.
+ */
+import { chromium, type Browser, type Page } from '@playwright/test';
+import { CHROMIUM, addressOf, openHarness, serve } from '#node/bench/measure/bench-harness.ts';
+import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
+import { frameTimes } from '#node/bench/measure/frame-times.ts';
+
+const REPETITIONS = 5;
+const LANES = 100;
+const VALUE_BYTES = 256;
+const PUTS_MILLIS = 2000;
+const WINDOWS = 5;
+const WINDOW_MILLIS = 3000;
+
+/** Puts a second with each member in a worker. */
+async function puts(): Promise<Row> {
+  const harness = await openHarness();
+  const options = { clients: LANES, valueBytes: VALUE_BYTES, wallMillis: PUTS_MILLIS };
+  const samples: number[] = [];
+  for (let i = 0; i < REPETITIONS; i++) samples.push(await harness.load(true, options));
+  await harness.close();
+  return rowOf(`workers: ${LANES} writers of 256 bytes, 3 members`, 'puts/s', samples, 'full trace hash, page not drawing');
+}
+
+const THREE_LIVE = `document.querySelectorAll('[role="button"][aria-label$=", up"]').length >= 3 && performance.now()`;
+
+/** From navigation to three live members, in a fresh context each time. */
+async function untilLive(browser: Browser, address: string): Promise<Row> {
+  const samples: number[] = [];
+  for (let i = 0; i < REPETITIONS; i++) {
+    // The page's policy would refuse the condition, which Playwright evaluates as text.
+    const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, bypassCSP: true });
+    const page = await context.newPage();
+    // Whoever opens the page has a window already; a new one keeps the browser busy.
+    await page.waitForTimeout(1000);
+    await page.goto(address, { waitUntil: 'commit' });
+    const handle = await page.waitForFunction(THREE_LIVE, undefined, { polling: 'raf' });
+    samples.push(Number(await handle.jsonValue()));
+    await context.close();
+  }
+  return rowOf('page: navigation to three live members', 'ms', samples, 'fresh profile, built site');
+}
+
+/** One window of tracing; see {@link frameTimes}. */
+async function traceFrames(browser: Browser, page: Page): Promise<{ readonly work: number; readonly gap: number }> {
+  await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline', '__metadata'] });
+  await page.waitForTimeout(WINDOW_MILLIS);
+  return frameTimes((await browser.stopTracing()).toString('utf8'));
+}
+
+/**
+ * The page's work for a frame and the gaps between frames, five members at real time under a watching, writing visitor.
+ */
+async function frames(browser: Browser, address: string): Promise<readonly Row[]> {
+  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
+  const page = await context.newPage();
+  await page.goto(address);
+  for (const panel of ['Log', 'Details', 'Terminal']) await page.getByRole('button', { name: panel, exact: true }).click();
+  await page.getByRole('textbox', { name: 'Command line' }).fill('play new --nodes 5 --seed 7');
+  await page.keyboard.press('Enter');
+  await page.getByLabel('Pace').selectOption({ label: '1×' });
+  await page
+    .getByRole('banner')
+    .getByRole('status', { name: /leads term/ })
+    .waitFor({ timeout: 60_000 });
+  const windows: { readonly work: number; readonly gap: number }[] = [];
+  for (let i = 0; i < WINDOWS; i++) {
+    await page.getByRole('textbox', { name: 'Command line' }).fill(`etcdctl put key-${i} value`);
+    await page.keyboard.press('Enter');
+    windows.push(await traceFrames(browser, page));
+  }
+  await context.close();
+  const note = `p95 of each of ${WINDOWS} windows of ${WINDOW_MILLIS / 1000} s`;
+  return [
+    rowOf(
+      'page: main-thread work per frame, 5 members at 1×',
+      'ms',
+      windows.map(({ work }) => work),
+      note,
+    ),
+    rowOf(
+      'page: gap between frames, 5 members at 1×',
+      'ms',
+      windows.map(({ gap }) => gap),
+      note,
+    ),
+  ];
+}
+
+/** Rows for `npm run bench`. */
+export async function rows(): Promise<readonly Row[]> {
+  const workers = [await puts()];
+  const server = await serve('vite.config.ts', 'dist/index.html');
+  const browser = await chromium.launch(CHROMIUM);
+  try {
+    return [...workers, await untilLive(browser, addressOf(server)), ...(await frames(browser, addressOf(server)))];
+  } finally {
+    await browser.close();
+    await server.close();
+  }
+}

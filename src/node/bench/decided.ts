@@ -1,0 +1,52 @@
+/**
+ * "When was it decided?": how long the replays of a ten-second run take, from instants all over it, up to half a minute
+ * more where its outcome does not come.
+ */
+
+import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
+import { courseOf, replaysFrom, type PlayedRun } from '#analysis/decision-point/replay.ts';
+import { REPLAYS } from '#analysis/decision-point/decide.ts';
+import { loadScenario } from '#sim/scenario/load.ts';
+import { PROGRAMS } from '#sim/traffic/programs.ts';
+
+const REPETITIONS = 5;
+/** Instants from which it is played, as many as a search has. */
+const PLACES = 20;
+
+/** Three members, a write each half second, and the death of the leader after eight seconds. */
+const RUN = `play new --nodes 3 --seed 7
+play until "leader" --within 2s
+for i in $(seq 14); do etcdctl put k $i; sleep 0.5; done
+play kill leader
+@10s play status
+`;
+
+/** Of this process, all its threads: what a busy machine changes less than wall time. */
+const cpuSeconds = (): number => {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6;
+};
+
+/** Rows for `npm run bench`. */
+export function rows(): readonly Row[] {
+  const loaded = loadScenario('decided', RUN, PROGRAMS);
+  if (loaded.type === 'error') throw new Error(loaded.message);
+  const run: PlayedRun = { spec: loaded.spec, programs: PROGRAMS, base: undefined, until: loaded.end };
+  const outcome = ['etcd-1', 'etcd-2', 'etcd-3']
+    .map((member) => ({ type: 'leader', member, term: 3 }) as const)
+    .find((each) => courseOf(run, each));
+  const course = outcome && courseOf(run, outcome);
+  if (outcome === undefined || course === undefined) throw new Error('nobody leads at the end');
+  const { instants } = course;
+  const times: number[] = [];
+  for (let repetition = 0; repetition < REPETITIONS; repetition++) {
+    const began = cpuSeconds();
+    for (let place = 0; place < PLACES; place++) {
+      const line = place % 3 === 0 ? 'untouched' : 'recorded';
+      const comes = replaysFrom({ run, course, outcome, line }, instants[Math.floor((place * instants.length) / PLACES)] ?? 0);
+      for (let seed = 0; seed < REPLAYS / PLACES; seed++) comes(seed);
+    }
+    times.push(cpuSeconds() - began);
+  }
+  return [rowOf(`decided: ${REPLAYS} replays of a run of 10 s, 3 members`, 's', times, 'processor time; the first with cold code')];
+}

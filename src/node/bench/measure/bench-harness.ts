@@ -1,0 +1,72 @@
+/**
+ * Chromium for benchmarks, and the harness of the browser tests in it: runs as fast as they can, without the page
+ * around them.
+ */
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { chromium } from '@playwright/test';
+import * as v from 'valibot';
+import { build, preview, type PreviewServer } from 'vite';
+import { CHROMIUM_FLAGS } from '#node/bench/measure/chromium-flags.ts';
+
+const executable = [process.env['CHROMIUM_PATH'], '/usr/bin/chromium', '/usr/bin/chromium-headless-shell'].find(
+  (path) => path !== undefined && existsSync(path),
+);
+
+/** How it is launched. */
+export const CHROMIUM = { args: CHROMIUM_FLAGS, ...(executable === undefined ? {} : { executablePath: executable }) };
+
+/** Serves a site, which is built if it is missing. */
+export async function serve(config: string, built: string): Promise<PreviewServer> {
+  if (!existsSync(built)) await build({ configFile: config, logLevel: 'warn' });
+  const server = await preview({ configFile: config, preview: { port: 4300, strictPort: false } });
+  // A benchmark that fails does not close it, and must end all the same.
+  server.httpServer.unref();
+  return server;
+}
+
+export const addressOf = (server: PreviewServer): string => server.resolvedUrls?.local[0] ?? '';
+
+/** The harness's answer to `load`; the harness belongs to the tests, so its types are not known here. */
+const Answer = v.variant('type', [
+  v.object({ type: v.literal('ok'), answer: v.looseObject({ perSecond: v.number() }) }),
+  v.object({ type: v.literal('failed'), message: v.string() }),
+]);
+
+interface Load {
+  readonly clients: number;
+  readonly valueBytes: number;
+  readonly wallMillis: number;
+  readonly gets?: boolean;
+}
+
+interface Harness {
+  /** Requests a second to three members, each in a worker of its own or all in one. @throws Error if the run fails */
+  readonly load: (workers: boolean, load: Load) => Promise<number>;
+  readonly close: () => Promise<void>;
+}
+
+/** In a persistent profile: private windows write more slowly. */
+export async function openHarness(): Promise<Harness> {
+  const config = 'e2e/harness/vite.config.ts';
+  await build({ configFile: config, logLevel: 'warn' });
+  const server = await serve(config, 'node_modules/.cache/harness/index.html');
+  const profile = mkdtempSync(join(tmpdir(), 'bench-'));
+  const context = await chromium.launchPersistentContext(profile, CHROMIUM);
+  const page = await context.newPage();
+  await page.goto(addressOf(server));
+  return {
+    load: async (workers, load) => {
+      const request = JSON.stringify({ type: 'load', workers, options: { nodes: 3, ...load } });
+      const answer = v.parse(Answer, await page.evaluate(`window.harness(${request})`));
+      if (answer.type === 'failed') throw new Error(answer.message);
+      return answer.answer.perSecond;
+    },
+    close: async () => {
+      await context.close();
+      await server.close();
+      rmSync(profile, { recursive: true, force: true });
+    },
+  };
+}

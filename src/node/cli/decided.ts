@@ -1,0 +1,192 @@
+/**
+ * `npm run decided -- FILE [CONDITION]`: when it was decided that a run ends so. Plays a scenario again from many of
+ * its instants with other luck, and prints how often the condition held at the end. The last line is `decided TIME`
+ * (exit code 0), `not at once` (0), or `absent` where the run itself does not end so (1). A file or a condition that
+ * cannot be read gives an error and no answer (2).
+ */
+
+import { readFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+
+import { completelyChecked } from '#analysis/decision-point/complete-checks.ts';
+import {
+  decideAll,
+  REPLAYS,
+  REPLAYS_MAX,
+  type Answer,
+  type Decision,
+  type DecisiveStep,
+  type Progress,
+} from '#analysis/decision-point/decide.ts';
+import type { Outcome } from '#analysis/decision-point/outcome.ts';
+import { fallenIn, recordsBetween, type PlayedRun } from '#analysis/decision-point/replay.ts';
+import { hasMoments } from '#terminal/predicate/predicate-eval.ts';
+import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
+import { worldCommandLine } from '#terminal/world-command-line.ts';
+import { readScript } from '#base/files/script.ts';
+import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
+import { traceLine } from '#runtime/past/replay/trace-text.ts';
+import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
+import { isLesson } from '#runtime/lessons/lesson-lines.ts';
+import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { loadScenario } from '#sim/scenario/load.ts';
+import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
+
+const USAGE = 'usage: npm run decided -- FILE [CONDITION] [--break RULE] [--replays N] [--seed N] [--json]      (--help explains them)';
+
+const HELP = `${USAGE}
+
+When was it decided? FILE is a scenario or a lesson. CONDITION says how it ends, in the words of "play until":
+
+  violated                     a guarantee fell (if no condition is given)
+  leader = etcd-2              who leads at the end
+  key "a" absent on all        what the cluster holds
+  outcome write = failed       what became of "&write etcdctl put a 1"
+
+The run is played again from many of its instants, each time with other luck: other latencies, other election timeouts. What the file does comes at its
+times. Where something was broken or maintained, that is done once more without these commands. Each line says how often it ended so.
+
+The last line is the answer:
+  decided TIME     exit code 0   there it became likely at once; above it what happened
+  not at once      0             it was so from the beginning, or became so little by little
+  absent           1             the run itself does not end so
+
+  --break RULE  with a rule broken on purpose, as npm run chaos has it
+  --replays N   at most so many (${REPLAYS}; up to ${REPLAYS_MAX})
+  --seed N      other luck; the same seed gives the same answer
+  --json        the curves and the steps as JSON`;
+
+const EXITS = { answered: 0, absent: 1, unread: 2 } as const;
+const BAR = 24;
+
+/** Something cannot be read. */
+class Refusal extends Error {}
+/** The command was called wrongly. */
+class Misuse extends Refusal {}
+
+/** Plays a file to its end. Of a lesson the last cluster counts. @throws Refusal */
+function readRun(file: string, broken: readonly BrokenRule[]): PlayedRun {
+  let bytes: Uint8Array;
+  try {
+    bytes = readFileSync(file === '-' ? 0 : file);
+  } catch (error) {
+    throw new Refusal(`cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`);
+  }
+  const read = readScript(bytes, { lessons: true });
+  if (read.type !== 'ok') throw new Refusal(`${file}: ${read.message}`);
+  if (!isLesson(read.text)) {
+    const loaded = loadScenario(file, read.text, LOAD_PROGRAMS, Infinity, broken);
+    if (loaded.type === 'error') throw new Refusal(loaded.message);
+    return { spec: loaded.spec, programs: LOAD_PROGRAMS, base: undefined, until: loaded.end };
+  }
+  const lesson = readLesson(read.text);
+  if (lesson.type === 'error') throw new Refusal(`${file}:${lesson.line}: ${lesson.message}`);
+  const { beats, problem } = playLessonSync(lesson.lesson, { broken });
+  const last = beats.at(-1);
+  if (problem !== undefined || last === undefined)
+    throw new Refusal(`${file}:${problem?.line ?? 1}: ${problem?.message ?? 'nothing is played'}`);
+  return { spec: last.spec, programs: LOAD_PROGRAMS, base: undefined, until: last.to };
+}
+
+/** What is asked about; undefined if no such guarantee fell. @throws Refusal */
+function readOutcome(text: string, run: PlayedRun): Outcome | undefined {
+  const parsed = parsePredicate(text);
+  if (parsed.type === 'error') throw new Refusal(`${text}: ${parsed.message} (at ${parsed.column})`);
+  const condition = parsed.predicate;
+  if (hasMoments(condition)) throw new Refusal(`${text}: a moment is not how a run ends`);
+  if (condition.type !== 'violated') return { type: 'condition', condition };
+  const property = fallenIn(run, condition.property);
+  return property === undefined ? completelyChecked(run, condition.property) : { type: 'guarantee', property };
+}
+
+const seconds = (micros: number): string => `${(micros / 1e6).toFixed(6)} s`;
+const percent = (share: number): string => `${Math.round(share * 100)}%`;
+
+function curveLines({ curves }: Decision): readonly string[] {
+  return curves.flatMap(({ line, points }) => [
+    '',
+    line === 'recorded' ? 'with all that was done after it' : 'without faults and maintenance after it',
+    ...points.map(({ at, yes, of }) =>
+      `${seconds(at).padStart(14)}  ${percent(yes / of).padStart(5)}  ${'█'.repeat(Math.round((yes / of) * BAR))}`.trimEnd(),
+    ),
+  ]);
+}
+
+/** What was done there; where nothing was, what the members did. */
+function stepLines(run: PlayedRun, { at, before, from, to, interventions }: DecisiveStep): readonly string[] {
+  const head = `${seconds(at)}: ${percent(from)} before, ${percent(to)} after; just before is ${seconds(before)}`;
+  if (interventions.length > 0) return ['', head, ...interventions.map(({ command }) => `  ${worldCommandLine(command) ?? ''}`)];
+  const { world, records } = recordsBetween(run, before, at);
+  const nameOf = (actor: number): string => world.core.slots[actor - 1]?.name ?? world.core.clients.get(actor)?.name ?? `${actor}`;
+  const lines = records.map((record) => traceLine(record, nameOf)).filter(({ kind }) => TOLD.test(kind));
+  return ['', head, ...lines.map(({ actor, kind, fields }) => `  ${actor} ${kind} ${fields.map((field) => field.join(' ')).join(', ')}`)];
+}
+
+/** Kinds of events that decide something by chance. */
+const TOLD = /^(became-|timeout|voted|vote-|message-lost|call-failed)/;
+
+/** One line that is written over, where somebody looks: a long run under load takes minutes. Undefined clears it. */
+function showProgress(progress: Progress | undefined): void {
+  if (process.stderr.isTTY) process.stderr.write(`\r\u001B[K${progress === undefined ? '' : `${progress.done} of ${progress.of} replays`}`);
+}
+
+function main(args: readonly string[]): number {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: {
+      help: { type: 'boolean', short: 'h' },
+      json: { type: 'boolean' },
+      break: { type: 'string', multiple: true, default: [] },
+      replays: { type: 'string', default: `${REPLAYS}` },
+      seed: { type: 'string', default: '1' },
+    },
+  });
+  if (values.help === true) {
+    console.log(HELP);
+    return EXITS.answered;
+  }
+  const [file, ...words] = positionals;
+  if (file === undefined) throw new Misuse('a file is missing');
+  const [most, seed] = [Number(values.replays), Number(values.seed)];
+  if (!Number.isInteger(most) || most < 1 || most > REPLAYS_MAX) throw new Misuse(`--replays: a whole number from 1 to ${REPLAYS_MAX}`);
+  if (!Number.isSafeInteger(seed) || seed < 0) throw new Misuse('--seed: a whole number from 0');
+  const broken = values.break.map((name) => {
+    const rule = BROKEN_RULES.find((known) => known === name);
+    if (rule === undefined) throw new Misuse(`--break: one of ${BROKEN_RULES.join(', ')}`);
+    return rule;
+  });
+  const run = readRun(file, broken);
+  const text = words.length === 0 ? 'violated' : words.join(' ');
+  const outcome = readOutcome(text, run);
+  const answer: Answer = outcome === undefined ? { type: 'absent' } : decideAll({ run, outcome, seed, most }, showProgress);
+  showProgress(undefined);
+  if (values.json === true) console.log(JSON.stringify(answer));
+  else if (answer.type === 'absent') console.log('absent');
+  else report(text, run, outcome, answer);
+  return answer.type === 'absent' ? EXITS.absent : EXITS.answered;
+}
+
+function report(text: string, run: PlayedRun, outcome: Outcome | undefined, decision: Decision): void {
+  const { outcomeAt, replays, steps } = decision;
+  const what = outcome?.type === 'guarantee' || outcome?.type === 'checked' ? `violated ${outcome.property}` : text;
+  const [first] = steps;
+  const lines = [
+    `${what}: so from ${seconds(outcomeAt)} on; ${replays} replays`,
+    ...curveLines(decision),
+    ...steps.flatMap((step) => stepLines(run, step)),
+    '',
+    first === undefined ? 'not at once' : `decided ${seconds(first.at)}`,
+  ];
+  console.log(lines.join('\n'));
+}
+
+try {
+  process.exitCode = main(process.argv.slice(2));
+} catch (error) {
+  const isMisuse =
+    error instanceof Misuse || (error instanceof Error && 'code' in error && String(error.code).startsWith('ERR_PARSE_ARGS'));
+  if (!(error instanceof Refusal) && !isMisuse) throw error;
+  console.error(isMisuse ? `${error.message}\n${USAGE}` : error.message);
+  process.exitCode = EXITS.unread;
+}

@@ -1,0 +1,118 @@
+/**
+ * `npm run differential -- [--seeds A..B] [--ops N] [--profile NAME] [--etcd PROGRAM] [--port P] [--shrink yes|no]`:
+ * random sequences from a seed against a real etcd of this machine, 3.4.23 or a 3.5, and the simulated one of that
+ * version. Prints the first difference of each sequence, shrunk to a few curl commands; the last line is
+ * `N passed, M failed`, exit code 1 if M > 0 or no etcd is installed.
+ */
+
+import { exitOnSignals } from '#node/cli/exit-on-signals.ts';
+import { operationText } from '#node/differential/operation.ts';
+import { playSequence, shrink, type Played } from '#node/differential/play.ts';
+import { flagsOf, generate, SEQUENCE_PROFILES, type SequenceProfile } from '#node/differential/generate.ts';
+import { gatewayOfEtcd, startRealEtcd, versionOfEtcd } from '#node/differential/real-etcd.ts';
+import { SimulatedTarget, type SimulatedEtcd } from '#node/differential/simulated.ts';
+import type { Operation } from '#node/differential/operation.ts';
+
+const BASE = 'http://127.0.0.1:2379';
+const OPERATIONS_MAX = 10_000;
+const USAGE = `usage: npm run differential -- [--seeds A..B] [--ops N] [--profile ${SEQUENCE_PROFILES.join('|')}] [--etcd PROGRAM] [--port P] [--shrink yes|no]`;
+
+interface Arguments {
+  readonly first: number;
+  readonly last: number;
+  readonly operations: number;
+  /** Undefined: they take turns. */
+  readonly profile: SequenceProfile | undefined;
+  /** The real etcd: a path, or a name in PATH. */
+  readonly program: string;
+  /** Client port of the real server, 0 for a free one. */
+  readonly port: number;
+  readonly shrinks: boolean;
+}
+
+/** The arguments, or what is wrong with them. */
+function readArguments(args: readonly string[]): Arguments | string {
+  const flags = new Map<string, string>();
+  for (let i = 0; i < args.length; i += 2) {
+    const name = /^--([a-z]+)$/.exec(args[i] ?? '')?.[1] ?? '';
+    const value = args[i + 1];
+    if (!['seeds', 'ops', 'profile', 'etcd', 'port', 'shrink'].includes(name)) return `unknown flag ${args[i] ?? ''}`;
+    if (value === undefined) return `--${name} needs a value`;
+    flags.set(name, value);
+  }
+  const seeds = /^(\d{1,15})(?:\.\.(\d{1,15}))?$/.exec(flags.get('seeds') ?? '1..20');
+  const first = Number(seeds?.[1] ?? NaN);
+  const last = Number(seeds?.[2] ?? seeds?.[1] ?? NaN);
+  if (!(first <= last)) return `--seeds: A..B, such as 1..200, not ${flags.get('seeds') ?? ''}`;
+  const operations = Number(flags.get('ops') ?? '60');
+  if (!Number.isInteger(operations) || operations < 1 || operations > OPERATIONS_MAX) return `--ops: from 1 to ${OPERATIONS_MAX}`;
+  const profile = SEQUENCE_PROFILES.find((name) => name === flags.get('profile'));
+  if (profile === undefined && flags.has('profile')) return `--profile: one of ${SEQUENCE_PROFILES.join(', ')}`;
+  const port = Number(flags.get('port') ?? '0');
+  if (!Number.isInteger(port) || port < 0 || port > 65_534) return '--port: from 0 to 65534';
+  const shrinks = flags.get('shrink') ?? 'yes';
+  if (shrinks !== 'yes' && shrinks !== 'no') return '--shrink: yes or no';
+  return { first, last, operations, profile, program: flags.get('etcd') ?? 'etcd', port, shrinks: shrinks === 'yes' };
+}
+
+const profileOf = (a: Arguments, seed: number): SequenceProfile =>
+  a.profile ?? SEQUENCE_PROFILES[seed % SEQUENCE_PROFILES.length] ?? 'mixed';
+
+async function runSeed(a: Arguments, seed: number, etcd: SimulatedEtcd): Promise<Played> {
+  const profile = profileOf(a, seed);
+  const play = (operations: readonly Operation[]): Promise<Played> =>
+    playSequence(
+      operations,
+      () => startRealEtcd({ program: a.program, args: flagsOf(profile), port: a.port }),
+      () => Promise.resolve(new SimulatedTarget(etcd, flagsOf(profile))),
+    );
+  const operations = generate(seed, profile, a.operations);
+  const played = await play(operations);
+  const replay = `npm run differential -- --seeds ${seed} --ops ${a.operations} --profile ${profile}${a.program === 'etcd' ? '' : ` --etcd ${a.program}`}`;
+  if (played.stopped) {
+    const fatal = operations[played.steps];
+    console.log(`seed ${seed}: real etcd stopped or hung at step ${played.steps + 1}; the rest was not played`);
+    if (fatal !== undefined) console.log(`  ${operationText(fatal, BASE)}`);
+  }
+  if (played.difference === undefined) return played;
+  const least = a.shrinks
+    ? await shrink(operations, played.difference, play)
+    : { operations: operations.slice(0, played.difference.at + 1).slice(-1), difference: played.difference };
+  console.log(`seed ${seed} (${profile}): step ${played.difference.at + 1} differs`);
+  for (const op of least.operations) console.log(`  ${operationText(op, BASE)}`);
+  console.log(`${least.difference.text}\n  replay: ${replay}`);
+  return played;
+}
+
+async function main(args: readonly string[]): Promise<number> {
+  const read = readArguments(args);
+  if (typeof read === 'string') {
+    console.error(`${read}\n${USAGE}`);
+    return 2;
+  }
+  const version = versionOfEtcd(read.program);
+  if (version === undefined) {
+    console.error(
+      `differential: there is no ${read.program}; it needs a real etcd (Debian: apt-get install etcd-server), in PATH or named by --etcd`,
+    );
+    return 1;
+  }
+  if (version !== '3.4.23' && !version.startsWith('3.5.')) {
+    console.error(`differential: that is etcd ${version}; 3.4.23 and 3.5 are modelled`);
+    return 1;
+  }
+  const etcd = { version, gateway: await gatewayOfEtcd(read.program) };
+  let failed = 0;
+  let steps = 0;
+  for (let seed = read.first; seed <= read.last; seed++) {
+    const played = await runSeed(read, seed, etcd);
+    steps += played.steps;
+    if (played.difference !== undefined) failed += 1;
+  }
+  console.error(`${steps} steps compared`);
+  console.log(`${read.last - read.first + 1 - failed} passed, ${failed} failed`);
+  return failed === 0 && steps > 0 ? 0 : 1;
+}
+
+exitOnSignals();
+process.exitCode = await main(process.argv.slice(2));

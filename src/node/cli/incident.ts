@@ -1,0 +1,147 @@
+/**
+ * `npm run incident -- [--json | --explain [--lang zh] | --scenario] FILE…`: what happened to a real cluster, told from
+ * the logs of one or all of its members, a line for each thing known. Folders are taken as their log files. The exit
+ * code is 2 if a file cannot be read or is no log of etcd, 1 if no scenario comes out.
+ */
+
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+
+import { explain } from '#node/cli/incident/explain.ts';
+import { playableScenario } from '#node/cli/incident/scenario.ts';
+import { kindText } from '#base/files/kind.ts';
+import { LOG_BYTES_MAX, problemText } from '#base/files/problem.ts';
+import { eventLine } from '#analysis/incident/event-line.ts';
+import type { Incident } from '#analysis/incident/incident.ts';
+import type { GivenLog, LogProblem } from '#analysis/incident/log/read-logs.ts';
+import { partBegins, playedPart } from '#analysis/incident/parts.ts';
+import { tellIncident } from '#analysis/incident/tell.ts';
+import { timeText } from '#analysis/incident/log/time.ts';
+import { chineseIncident } from '#analysis/incident/messages/zh.ts';
+import { englishIncident } from '#analysis/incident/messages/en.ts';
+
+const USAGE = 'usage: npm run incident -- [--json | --explain [--lang en|zh] | --scenario [--part N]] FILE…';
+
+const HELP = `${USAGE}
+
+Tells from the logs of one or all members of a real etcd cluster what happened, a line for each thing known, in order.
+A question mark stands before what the logs only suggest. Files of etcd 3.4 to 3.6, also from journalctl, kubectl logs,
+docker compose logs, compressed by gzip, with several members in one; a folder is taken as its log files.
+
+  --explain    why each leader was followed by another, and what etcd's documentation advises
+  --lang zh    in Chinese: what explains, and the comments of a scenario
+  --scenario   a scenario that makes the same happen in the simulated cluster (npm run scenario -- FILE)
+  --part N     of a long incident, the part that the scenario plays; the first by default
+  --json       all that is known, with the lines that it rests on
+  --help       this text`;
+
+/** Files of a folder that are logs by their names. */
+const LOG_NAME = /\.(?:(?:log|txt)(?:[.-][\w.-]{0,254}[\w-])?|gz)$/i;
+
+/** What cannot be read; its message is for the person who asked. */
+class Refused extends Error {}
+
+const told = (problem: LogProblem): string => {
+  if (problem.type !== 'no-log') return problemText(problem);
+  return `not an etcd log${problem.kind === undefined ? '' : `: it looks like ${kindText(problem.kind)}`}`;
+};
+
+interface Named {
+  readonly file: string;
+  /** Found in a folder, not named: another program's log is passed over there. */
+  readonly isFound: boolean;
+}
+
+function filesOf(path: string): readonly Named[] {
+  const status = statSync(path, { throwIfNoEntry: false });
+  if (status === undefined) throw new Refused(`${path}: no such file`);
+  if (!status.isDirectory()) return [{ file: path, isFound: false }];
+  const names = readdirSync(path).filter((name) => LOG_NAME.test(name) && statSync(join(path, name)).isFile());
+  if (names.length === 0) throw new Refused(`${path}: no log files in this folder`);
+  return names.toSorted().map((name) => ({ file: join(path, name), isFound: true }));
+}
+
+function read(file: string): GivenLog {
+  // Said before anything is read: the size alone rules it out.
+  if (statSync(file).size > LOG_BYTES_MAX)
+    throw new Refused(`${file}: ${problemText({ type: 'too-large', max: LOG_BYTES_MAX, unpacked: false })}`);
+  try {
+    return { name: file, bytes: new Uint8Array(readFileSync(file)) };
+  } catch (error) {
+    throw new Refused(`${file}: ${error instanceof Error ? error.message : String(error)}`);
+  }
+}
+
+function tell(paths: readonly string[]): Incident {
+  const files = paths.flatMap(filesOf);
+  let logs = files.map(({ file }) => read(file));
+  const year = new Date(Math.max(...files.map(({ file }) => statSync(file).mtimeMs))).getUTCFullYear();
+  for (;;) {
+    const steps = tellIncident(logs, year);
+    let step = steps.next();
+    while (step.done !== true) step = steps.next();
+    const result = step.value;
+    if (result.type === 'ok') return result.incident;
+    const message = `${result.file}: ${told(result.problem)}`;
+    const isOther = files.some(({ file, isFound }) => file === result.file && isFound) && ['no-log', 'empty'].includes(result.problem.type);
+    if (!isOther || logs.length === 1) throw new Refused(message);
+    console.error(`${message}, passed over`);
+    logs = logs.filter(({ name }) => name !== result.file);
+  }
+}
+
+const TIMES: readonly string[] = ['at', 'from', 'to', 'until'];
+
+/** Times as text; where the logs leave one open, nothing. */
+const asJson = (incident: Incident): string =>
+  JSON.stringify(
+    incident,
+    (key, value: unknown) => (TIMES.includes(key) && typeof value === 'number' ? (Number.isFinite(value) ? timeText(value) : null) : value),
+    2,
+  );
+
+function main(args: readonly string[]): number {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    options: {
+      json: { type: 'boolean' },
+      explain: { type: 'boolean' },
+      scenario: { type: 'boolean' },
+      part: { type: 'string', default: '1' },
+      lang: { type: 'string', default: 'en' },
+      help: { type: 'boolean', short: 'h' },
+    },
+    allowPositionals: true,
+  });
+  if (values.help === true) {
+    console.log(HELP);
+    return 0;
+  }
+  if (values.lang !== 'en' && values.lang !== 'zh') throw new Error('--lang: en or zh');
+  if (positionals.length === 0) throw new Error('no file');
+  const incident = tell(positionals);
+  const words = values.lang === 'zh' ? chineseIncident : englishIncident;
+  if (values.json === true) console.log(asJson(incident));
+  else if (values.explain === true) console.log(explain(incident, words).join('\n'));
+  else if (values.scenario === true) {
+    const [part, parts] = [Number(values.part), partBegins(incident).length];
+    if (!Number.isInteger(part) || part < 1 || part > parts) throw new Error(`--part: from 1 to ${parts} for these logs`);
+    if (parts > 1) console.error(words.onePart(part, parts));
+    const scenario = playableScenario(playedPart(incident, part - 1), words.notes);
+    if (scenario.type === 'error') {
+      console.error(words.noScenario(scenario.reason));
+      return 1;
+    }
+    process.stdout.write(scenario.text);
+  } else process.stdout.write(incident.events.map((event) => `${eventLine(event)}\n`).join(''));
+  return 0;
+}
+
+try {
+  process.exitCode = main(process.argv.slice(2));
+} catch (error) {
+  const message = error instanceof Error ? error.message : String(error);
+  console.error(error instanceof Refused ? message : `${message}\n${USAGE}`);
+  process.exitCode = 2;
+}

@@ -1,0 +1,181 @@
+/**
+ * Recorded incidents of real clusters: what the logs tell is what was done, in every form in which people have logs.
+ */
+import { gzipSync } from 'fflate';
+import { describe, expect, it } from 'vitest';
+
+import { eventLine } from '#analysis/incident/event-line.ts';
+import type { Incident } from '#analysis/incident/incident.ts';
+import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
+import { FORMS } from '#node/cli/incident/forms.ts';
+import { pastedLog, plainLogs, recordings, type Recording } from '#node/cli/incident/recorded.ts';
+import { tellAll } from '#analysis/incident/testing/tell-all.ts';
+import { utf8 } from '#base/bytes.ts';
+import { nonEmpty } from '#base/testing/non-empty.ts';
+
+const told = new Map<Recording, Incident>();
+
+/** What the logs tell as they were recorded: every other form is held against it. */
+function toldPlainly(recording: Recording): Incident {
+  const incident = told.get(recording) ?? tellAll(plainLogs(recording));
+  told.set(recording, incident);
+  return incident;
+}
+
+const leadersOf = ({ events }: Incident): readonly string[] =>
+  events.flatMap(({ what, term, member }) => (what === 'leader' ? [`${term} ${member}`] : []));
+
+/** Everything but leaders, which are seen only when they serve clients; in the words of both. */
+const doneTo = ({ events }: Incident): readonly string[] =>
+  events.flatMap(({ what, member, alarm, state }) => (what === 'leader' ? [] : [[what, member, alarm, state].filter(Boolean).join(' ')]));
+
+const trulyDone = ({ events }: Recording): readonly string[] =>
+  events.flatMap(({ what, member, alarm, state }) =>
+    what === 'leader' || what === 'disk-ok' ? [] : [[what === 'restart' ? 'start' : what, member, alarm, state].filter(Boolean).join(' ')],
+  );
+
+/**
+ * Milliseconds by which a time may be off; who was cut off is heard of up to ten seconds after the network is mended.
+ */
+const CLOSE = 1500;
+const HEARD_AGAIN = 12_000;
+
+const linesOf = (incident: Incident): readonly string[] => incident.events.map(eventLine);
+
+/**
+ * The second lines of one log that has all members' lines in order of time; a line without a time follows the one
+ * before it.
+ */
+function byTime({ logs }: Recording): string {
+  const all = logs.flatMap(({ text }) => {
+    let time = '';
+    return text
+      .trimEnd()
+      .split('\n')
+      .map((line) => ({ time: (time = /"ts":"([^"]+)/.exec(line)?.[1] ?? time), line }));
+  });
+  return all
+    .toSorted((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0))
+    .map(({ line }) => line)
+    .join('\n');
+}
+
+const each = ({ logs }: Recording, change: (text: string, member: string) => string): readonly GivenLog[] =>
+  logs.map(({ member, text }) => ({ name: `${member}.log`, bytes: utf8(change(text, member)) }));
+
+const prefixed = (text: string, prefix: (line: string) => string): string =>
+  text
+    .trimEnd()
+    .split('\n')
+    .map((line) => `${prefix(line)}${line}\n`)
+    .join('');
+
+const CHANGED: readonly (readonly [string, (recording: Recording) => readonly GivenLog[]])[] = [
+  ['with line ends of Windows', (recording) => each(recording, (text) => text.replaceAll('\n', '\r\n'))],
+  ['compressed', (recording) => plainLogs(recording).map(({ name, bytes }) => ({ name: `${name}.gz`, bytes: gzipSync(bytes) }))],
+  [
+    'with colours and names in front',
+    (recording) => each(recording, (text, member) => prefixed(text, () => `\u001b[36m${member}  | \u001b[0m`)),
+  ],
+  ['one after another in one file', ({ logs }) => [{ name: 'all.log', bytes: utf8(logs.map(({ text }) => text).join('')) }]],
+  [
+    'of docker compose in one file',
+    ({ logs }) => [
+      { name: 'all.log', bytes: utf8(logs.map(({ member, text }) => prefixed(text, () => `\u001b[33m${member}-1  | \u001b[0m`)).join('')) },
+    ],
+  ],
+  ['with half a line at either end', (recording) => each(recording, (text) => text.slice(60) + text.slice(0, 60))],
+];
+
+const JSON_RECORDINGS = nonEmpty(
+  recordings.filter(({ logs }) => logs.every(({ text }) => text.startsWith('{'))),
+  'incidents with JSON logs',
+);
+
+describe('the logs of a real incident', () => {
+  it.each(recordings.map((recording) => [recording.name, recording] as const))('tell what was done: %s', (_name, recording) => {
+    const incident = toldPlainly(recording);
+    expect(leadersOf(incident)).toEqual(
+      recording.events.flatMap(({ what, term, member }) => (what === 'leader' ? [`${term} ${member}`] : [])),
+    );
+    expect(doneTo(incident).toSorted()).toEqual(trulyDone(recording).toSorted());
+    for (const { t, what, member, term } of recording.events.filter((event) => event.what !== 'disk-ok')) {
+      const limit = what === 'heal' ? HEARD_AGAIN : CLOSE;
+      const isTold = incident.events.some(
+        (event) =>
+          event.what === (what === 'restart' ? 'start' : what) &&
+          event.member === member &&
+          event.term === term &&
+          Math.abs(event.at - Date.parse(t)) < limit,
+      );
+      expect(isTold, `${t} ${what} ${member}: ${linesOf(incident).join('; ')}`).toBe(true);
+    }
+  });
+
+  it.each([...CHANGED, ...FORMS])('tell the same %s', (_name, form) => {
+    for (const recording of recordings) expect(linesOf(tellAll(form(recording))), recording.name).toEqual(linesOf(toldPlainly(recording)));
+  });
+
+  it.each([
+    'crlf.log',
+    'docker-compose-logs.log',
+    'journalctl-etcd-1.log journalctl-etcd-2.log journalctl-etcd-3.log',
+    'journalctl-short-iso.log',
+    'kubectl-logs-prefix-timestamps.log',
+    'kubectl-logs.log kubectl-logs-previous.log',
+    'mixed-by-time.log',
+    'mixed-one-after-another.log',
+    // Lines that are cut have lost a leader or its name, which another member knows.
+    'cut-every-line.log journalctl-etcd-1.log',
+    'cut-first-and-last-line.log journalctl-etcd-1.log',
+    'journalctl-pager-cut.log journalctl-etcd-1.log',
+  ])('tell the leaders and the kill as pasted: %s', (names) => {
+    const incident = tellAll(names.split(' ').map(pastedLog));
+    expect(leadersOf(incident)).toEqual(['2 etcd-2', '3 etcd-1']);
+    expect(doneTo(incident).filter((done) => !done.startsWith('start'))).toEqual(['kill etcd-2']);
+  });
+
+  it('tell the same in one file by time, where lines have a time', () => {
+    for (const recording of JSON_RECORDINGS) {
+      const mixed = tellAll([{ name: 'all.log', bytes: utf8(byTime(recording)) }]);
+      const plain = toldPlainly(recording);
+      expect(leadersOf(mixed), recording.name).toEqual(leadersOf(plain));
+      expect(doneTo(mixed).toSorted(), recording.name).toEqual(doneTo(plain).toSorted());
+    }
+  });
+
+  it('name the leader of before where the beginning is missing', () => {
+    expect.hasAssertions();
+    for (const recording of recordings.filter(({ events }) => events.filter(({ what }) => what === 'leader').length > 1)) {
+      const second = recording.events.filter(({ what }) => what === 'leader')[1];
+      const from = Date.parse(second?.t ?? '') - 1500;
+      const late = each(recording, (text) => {
+        const lines = text.split('\n');
+        const first = lines.findIndex((line) => Date.parse(/"ts":"([^"]+)/.exec(line)?.[1] ?? '') > from);
+        return first < 0 ? '' : lines.slice(first).join('\n');
+      }).filter(({ bytes }) => bytes.length > 0);
+      if (late.length < 2 || recording.events.filter(({ what }) => what === 'kill').length === recording.members.length) continue;
+      // Without its start a member may have no name, and is called by its id.
+      const named = leadersOf(tellAll(late)).map((leader) =>
+        recording.members.reduce((text, { id, name }) => text.replace(id, name), leader),
+      );
+      expect(named, recording.name).toEqual(leadersOf(toldPlainly(recording)));
+    }
+  });
+
+  it('are put right where a clock was wrong', () => {
+    for (const recording of JSON_RECORDINGS) {
+      const wrong = recording.logs[1]?.member;
+      const shifted = each(recording, (text, member) =>
+        member !== wrong
+          ? text
+          : text.replace(/"ts":"([^"]+)"/g, (_all, time: string) => `"ts":"${new Date(Date.parse(time) + 3_600_000).toISOString()}"`),
+      );
+      const incident = tellAll(shifted);
+      expect(leadersOf(incident), recording.name).toEqual(leadersOf(toldPlainly(recording)));
+      expect(doneTo(incident).toSorted(), recording.name).toEqual(doneTo(toldPlainly(recording)).toSorted());
+      const clock = incident.clocks.find(({ member }) => member === wrong);
+      expect(Math.abs((clock?.shift ?? 0) + 3_600_000), recording.name).toBeLessThanOrEqual((clock?.doubt ?? 0) + 2);
+    }
+  });
+});

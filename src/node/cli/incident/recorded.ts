@@ -1,0 +1,53 @@
+/** Loads the incidents in `testdata/real-logs`: the logs of real clusters, and the faults that were injected. */
+
+import { readdirSync, readFileSync } from 'node:fs';
+
+import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
+import { utf8 } from '#base/bytes.ts';
+import { nonEmpty } from '#base/testing/non-empty.ts';
+
+const FOLDER = new URL('../../../../testdata/real-logs/', import.meta.url);
+
+export interface TrueEvent {
+  readonly t: string;
+  readonly what: string;
+  readonly member: string;
+  readonly term?: number;
+  readonly alarm?: string;
+  readonly state?: string;
+}
+
+export interface Recording {
+  readonly name: string;
+  readonly version: string;
+  readonly members: readonly { readonly name: string; readonly id: string }[];
+  readonly events: readonly TrueEvent[];
+  readonly logs: readonly { readonly member: string; readonly text: string }[];
+}
+
+function readRecording(name: string): Recording {
+  const folder = new URL(`${name}/`, FOLDER);
+  // As the recorder writes it.
+  const truth = JSON.parse(readFileSync(new URL('truth.json', folder), 'utf8')) as Pick<Recording, 'version' | 'members' | 'events'>;
+  const files = nonEmpty(
+    readdirSync(folder).filter((file) => file.endsWith('.log')),
+    `logs of ${name}`,
+  );
+  const logs = files.map((file) => ({ member: file.slice(0, -'.log'.length), text: readFileSync(new URL(file, folder), 'utf8') }));
+  return { name, version: truth.version, members: truth.members, events: truth.events, logs };
+}
+
+/** One folder for each incident; that of pasted forms has one incident many times. */
+export const recordings: readonly Recording[] = nonEmpty(
+  readdirSync(FOLDER).filter((name) => /^\d\d-/.test(name) && !name.includes('pasted')),
+  'recorded incidents',
+).map(readRecording);
+
+export const plainLogs = ({ logs }: Pick<Recording, 'logs'>): readonly GivenLog[] =>
+  logs.map(({ member, text }) => ({ name: `${member}.log`, bytes: utf8(text) }));
+
+/** One of the forms in which people paste the logs of a leader that was killed. */
+export const pastedLog = (name: string): GivenLog => ({
+  name,
+  bytes: new Uint8Array(readFileSync(new URL(`21-pasted-forms/${name}`, FOLDER))),
+});

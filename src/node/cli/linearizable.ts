@@ -1,0 +1,96 @@
+/**
+ * `npm run linearizable -- [--model NAME] [--initial VALUE] FILE…`: whether what clients of a database asked and heard
+ * is linearizable, by complete search. Files are Jepsen's (EDN, or the lines of its log), porcupine's, or ours
+ * (src/analysis/jepsen/json-lines.ts). A line a file: `FILE: linearizable`, `FILE: not linearizable` with the smallest part
+ * that is still wrong, or `FILE: undecided`. The exit code is 1 if any history is not linearizable, 2 if a file could
+ * not be read or is undecided.
+ */
+
+import { readFileSync, statSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+
+import { kindText, whatIs } from '#base/files/kind.ts';
+import { FILE_BYTES_MAX, problemText } from '#base/files/problem.ts';
+import { readText } from '#base/files/text.ts';
+import { judgeHistory } from '#analysis/jepsen/judge.ts';
+import { MODELS, type ModelName } from '#analysis/jepsen/model.ts';
+import { operationText } from '#analysis/jepsen/operation-text.ts';
+import { typedValue } from '#analysis/jepsen/value.ts';
+
+const USAGE = `usage: npm run linearizable -- [--model ${MODELS.join('|')}] [--initial VALUE] FILE…`;
+
+interface Wanted {
+  readonly model: ModelName | undefined;
+  readonly initial: string | undefined;
+}
+
+/** What is said of a file, and its verdict; throws what is wrong with the file. */
+function judge(file: string, { model, initial }: Wanted): { readonly lines: readonly string[]; readonly verdict: string } {
+  // Said before anything is read: the size alone rules it out.
+  if (statSync(file).size > FILE_BYTES_MAX) throw new Error(problemText({ type: 'too-large', max: FILE_BYTES_MAX, unpacked: false }));
+  const bytes = new Uint8Array(readFileSync(file));
+  const text = readText(bytes);
+  if (text.type === 'error') throw new Error(problemText(text.problem));
+  const judged = judgeHistory(text.text, { model, initial: initial === undefined ? undefined : [typedValue(initial)] });
+  if (judged.type === 'error') {
+    const given = whatIs(bytes);
+    const isOther = given.type === 'other' && given.kind !== 'history' && given.kind !== 'data';
+    throw new Error(isOther ? `not a history: it looks like ${kindText(given.kind)}` : `line ${judged.line}: ${judged.message}`);
+  }
+  const { verdict, operations } = judged;
+  switch (verdict.type) {
+    case 'linearizable':
+      return { lines: [`${file}: linearizable`], verdict: verdict.type };
+    case 'undecided':
+      return {
+        lines: [`${file}: undecided`, `  as a ${judged.model}, ${operations.length} operations: given up after ${verdict.steps} steps`],
+        verdict: verdict.type,
+      };
+    case 'not linearizable': {
+      const { part } = verdict;
+      const [only, ...others] = part;
+      const isStrange = others.length === 0 && only?.steps.some(({ type }) => type === 'read' || type === 'cas') === true;
+      const rest = part.some(({ revision }) => revision !== undefined)
+        ? 'with their revisions'
+        : 'and without any one of them (and what saw its value) there is one';
+      const which =
+        others.length > 0
+          ? `no order explains these ${part.length} of ${operations.length} operations, ${rest}:`
+          : `no order explains this one of ${operations.length} operations${isStrange ? `: nobody wrote what it saw. What was there before can be said by --initial, or --initial '?'` : ''}:`;
+      const head = `  as a ${judged.model}, ${which}`;
+      return { lines: [`${file}: not linearizable`, head, ...part.map((one) => `    ${operationText(one)}`)], verdict: verdict.type };
+    }
+  }
+}
+
+function main(args: readonly string[]): number {
+  const { values, positionals: files } = parseArgs({
+    args: [...args],
+    options: { model: { type: 'string' }, initial: { type: 'string' } },
+    allowPositionals: true,
+  });
+  const model = MODELS.find((name) => name === values.model);
+  if (values.model !== undefined && model === undefined) throw new Error(`no model ${values.model}: there are ${MODELS.join(', ')}`);
+  if (files.length === 0) throw new Error('no file');
+  let [wrong, unchecked] = [0, 0];
+  for (const file of files) {
+    try {
+      const { lines, verdict } = judge(file, { model, initial: values.initial });
+      if (verdict === 'not linearizable') wrong++;
+      if (verdict === 'undecided') unchecked++;
+      console.log(lines.join('\n'));
+    } catch (error) {
+      unchecked++;
+      console.error(`${file}: ${error instanceof Error ? error.message : String(error)}`);
+    }
+  }
+  console.log(`${files.length} histories, ${wrong} violations`);
+  return wrong > 0 ? 1 : unchecked > 0 ? 2 : 0;
+}
+
+try {
+  process.exitCode = main(process.argv.slice(2));
+} catch (error) {
+  console.error(`${error instanceof Error ? error.message : String(error)}\n${USAGE}`);
+  process.exitCode = 2;
+}

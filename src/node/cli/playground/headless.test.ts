@@ -1,0 +1,174 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+
+import { runHeadless } from '#node/cli/playground/headless.ts';
+import { readArguments } from '#node/server/arguments.ts';
+import { freeClientPort } from '#node/server/ports/free-ports.ts';
+import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
+import { playScenarioSync } from '#sim/scenario/driver.ts';
+import { whyUnreadable } from '#sim/run/scenario-limits.ts';
+import { PROGRAMS } from '#sim/traffic/programs.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'headless test-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+let said = '';
+beforeEach(() => {
+  said = '';
+  const hear = (text: unknown): boolean => {
+    said += String(text);
+    return true;
+  };
+  vi.spyOn(process.stdout, 'write').mockImplementation(hear);
+  vi.spyOn(process.stderr, 'write').mockImplementation(hear);
+  vi.spyOn(console, 'error').mockImplementation(hear);
+});
+afterEach(() => vi.restoreAllMocks());
+
+/** Runs a command line of `etcd-playground --headless`, on free ports. */
+function run(...args: readonly string[]): Promise<number> {
+  const read = readArguments(['--headless', '--nodes', '1', '--client-port', '0', ...args]);
+  if (read.type !== 'headless') throw new Error(JSON.stringify(read));
+  return runHeadless(read);
+}
+
+function script(name: string, text: string): string {
+  const path = join(folder, name);
+  writeFileSync(path, text);
+  return path;
+}
+
+const PUT = `fetch(process.env.ETCDCTL_ENDPOINTS + '/v3/kv/put', { method: 'POST', body: '{"key":"YQ=="}' }).then(() => process.exit(3))`;
+const WAIT = 'setInterval(() => {}, 1000)';
+
+describe.each(['--save', '--trace'])('the file of %s', (flag) => {
+  const file = (): string => join(folder, 'exported');
+
+  it('comes with a warning if a client sent a password', async () => {
+    await run(flag, file(), '--', process.execPath, '-e', PUT.replace('kv/put', 'auth/authenticate'));
+    expect(said).toContain(`Warning: ${file()} contains credentials`);
+  });
+
+  it('comes without a warning after an ordinary request', async () => {
+    await run(flag, file(), '--', process.execPath, '-e', PUT);
+    expect(said).not.toContain('Warning');
+  });
+});
+
+describe('the exit code of a headless cluster', () => {
+  it('is that of the command, and the run is saved with what the command did', async () => {
+    const saved = join(folder, 'saved.play');
+    expect(await run('--save', saved, '--', process.execPath, '-e', PUT)).toBe(3);
+    const trace = /trace sha256 (\w+)/.exec(said)?.[1];
+    const again = playScenarioSync(
+      { text: readFileSync(saved, 'utf8'), programs: PROGRAMS, print: () => undefined, output: () => undefined },
+      createEtcdHost(),
+    );
+    expect([again.failure, again.world.traceHash().hash, again.world.core.slots[0]?.status?.revision]).toEqual([undefined, trace, 2]);
+  });
+
+  it('is that of an npm script, which Windows starts through a .cmd shim', async () => {
+    script('package.json', JSON.stringify({ scripts: { test: 'node check.mjs' } }));
+    script('check.mjs', "process.exit(process.argv[2] === 'two words' && process.env.ETCDCTL_ENDPOINTS ? 5 : 6)");
+    expect(await run('--', 'npm', 'test', '--silent', '--no-update-notifier', '--prefix', folder, '--', 'two words')).toBe(5);
+  });
+
+  it('is 1 if a line of the file fails, which ends the command', async () => {
+    const file = script('failing.play', 'play until leader\netcdctl get a\n  expect something\n');
+    expect(await run(file, '--', process.execPath, '-e', WAIT)).toBe(1);
+    expect(said).toContain('expected "something" in the output');
+  });
+
+  it.each([
+    [1, `play until 'key "cue" = "go"' --within 1h\nplay kill leader`, 'still waiting for its condition'],
+    [1, 'until false; do\n  sleep 1\ndone\nplay kill leader', 'still waiting for its condition'],
+    [1, '@1ms until false; do sleep 1; done', 'still waiting for its condition'],
+    [1, 'while ! etcdctl get cue | grep -q go; do sleep 1; done', 'still waiting for its condition'],
+    [1, 'while true; do\n  etcdctl get cue | grep -q go && break\n  sleep 1\ndone', 'still waiting for its condition'],
+    [1, 'etcdctl watch cue | head -1\nplay kill leader', 'still waiting for its condition'],
+    [1, `&job sh -c 'sleep 3000; until false; do sleep 1; done'`, 'still waiting for its condition'],
+    [0, `&job sh -c 'sleep 3000; play kill leader'\netcdctl version\nexpect version`, 'Warning: the run ended at this line'],
+    [0, 'while true; do sleep 3000; play kill leader; play until leader; done', 'Warning: the run ended at this line'],
+    [0, '@3000s until false; do sleep 1; done', 'Warning: the run ended at this line'],
+    [1, 'sleep 3000\netcdctl get a\nexpect b', 'before the expectation on line 4 was checked'],
+    [0, '@3000s play kill leader\nplay until leader', 'Warning: the run ended at this line'],
+    [0, 'sleep 3000\nplay kill leader', 'Warning: the run ended at this line'],
+  ])('is %d if the command ends during %j', async (code, lines, message) => {
+    const file = script('unfinished.play', `play new\n${lines}\n`);
+    expect(await run(file, '--', process.execPath, '-e', '')).toBe(code);
+    expect(said).toContain(`${file}:2: ${lines.split('\n')[0]}\n`);
+    expect(said).toContain(message);
+  });
+
+  it.each([
+    [1, 'wait job', 'still waiting for its condition'],
+    [0, '', 'is done'],
+  ])('is %d if a background watch is followed by %j', async (code, line, message) => {
+    const file = script('background.play', `&job etcdctl watch cue\n${line}\n`);
+    expect(await run(file, '--', process.execPath, '-e', '')).toBe(code);
+    expect(said).toContain(message);
+  });
+
+  it('is 1 where a port is taken, and the command is not begun', async () => {
+    const taken = createServer();
+    await new Promise<void>((resolve) => taken.listen(0, '127.0.0.1', resolve));
+    const address = taken.address();
+    const port = typeof address === 'object' && address !== null ? address.port : 0;
+    expect(await run('--client-port', String(port), '--', process.execPath, '-e', WAIT)).toBe(1);
+    expect(said).toContain(`port ${port} of 127.0.0.1 cannot be opened`);
+    await new Promise((resolve) => taken.close(resolve));
+  });
+
+  it.each(['--trace', '--save'])('is 1 at once where the file of %s cannot be written', async (flag) => {
+    for (const file of [join(folder, 'missing', 'file'), folder]) {
+      expect(await run(flag, file)).toBe(1);
+      expect(said).toContain(`cannot write ${file}:`);
+    }
+  });
+
+  it('is 1 for a file that cannot be read, and 127 for a command that is not there', async () => {
+    expect(await run(join(folder, 'nothing.play'))).toBe(1);
+    expect(await run('--', join(folder, 'nothing'))).toBe(127);
+    expect(await run('--', 'no-such-command')).toBe(127);
+    // The search reports EACCES if PATH includes a directory that this user cannot read.
+    expect(said).toMatch(/cannot run no-such-command: spawn no-such-command (?:ENOENT|EACCES)/);
+  });
+});
+
+describe('--client-port with a scenario file', () => {
+  /** The last expectation fails, which ends the run at a fixed virtual time, so that its hash is reproducible. */
+  async function hashOf(lines: string, port: number): Promise<string | undefined> {
+    said = '';
+    expect(await run('--client-port', String(port), script('ports.play', `${lines}\necho\nexpect the end\n`))).toBe(1);
+    expect(said).toContain('expected "the end"');
+    return /trace sha256 (\w+)/.exec(said)?.[1];
+  }
+  const listing = (port: number, flags = ''): string =>
+    `play new --seed 7 ${flags}\nplay until leader\netcdctl --endpoints=localhost:${port} member list\nexpect localhost:${port}`;
+
+  it('does not change a run that uses the default addresses', async () => {
+    expect(await hashOf(listing(2379), await freeClientPort(1))).toBe(await hashOf(listing(2379), 0));
+  });
+
+  it('gives the members the ports of the host if the file names them', async () => {
+    const port = await freeClientPort(1);
+    expect(await hashOf(listing(port), port)).toBe(await hashOf(listing(port, `--client-port ${port}`), 0));
+  });
+
+  it('keeps the ports of a file that was saved with overlapping ones', async () => {
+    const port = await freeClientPort(1);
+    const saved = listing(port + 100, `--client-port ${port + 100}`);
+    expect(await hashOf(saved, port)).toBe(await hashOf(saved, 0));
+  });
+});
+
+it('refuses to save a scenario that exceeds the limits of the reader', () => {
+  expect(whyUnreadable('é'.repeat(32 * 1024 * 1024))).toBeUndefined();
+  expect(whyUnreadable('a'.repeat(32 * 1024 * 1024 + 1))).toBe('a line can have at most 33554432 characters');
+  expect(whyUnreadable('é'.repeat(32 * 1024 * 1024 + 1))).toBe('a scenario file can have at most 64 MiB');
+  expect(whyUnreadable('\n'.repeat(99_999))).toBeUndefined();
+  expect(whyUnreadable('\n'.repeat(100_000))).toBe('a scenario file can have at most 100000 lines');
+});

@@ -1,0 +1,120 @@
+/** `etcd-playground --headless`: the cluster, what is printed of it, the command beside it, and the exit code. */
+
+import { accessSync, closeSync, constants, openSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { runCommand, signalExitCode, type ChildCommand } from '#node/cli/playground/child-command.ts';
+import { onInterruption } from '#node/cli/playground/interruption.ts';
+import { reportRun } from '#node/cli/playground/run-report.ts';
+import { FILE_BYTES_MAX } from '#base/files/problem.ts';
+import { readScript } from '#base/files/script.ts';
+import { SensitiveContent, sensitiveWarning } from '#base/files/sensitive-content.ts';
+import { HOST_PORTS_MAX, hostPortsFrom } from '#base/text/host-ports.ts';
+import type { HeadlessArguments } from '#node/server/arguments.ts';
+import { freeClientPort } from '#node/server/ports/free-ports.ts';
+import { HeadlessCluster, type HeadlessSetup } from '#node/server/headless.ts';
+
+const CTRL_C_MILLIS = 2000;
+
+function readFile(file: string): string | undefined {
+  try {
+    const read = readScript(readFileSync(file), { lessons: false });
+    if (read.type === 'ok') return read.text;
+    console.error(`${file}: ${read.message}`);
+  } catch (error) {
+    console.error(`cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`);
+  }
+  return undefined;
+}
+
+/** Checked at the start, so that a long run does not end without its file. */
+function isWritable(file: string | undefined): boolean {
+  if (file === undefined) return true;
+  try {
+    if (existsSync(file)) closeSync(openSync(file, 'a'));
+    else accessSync(`${dirname(file)}/`, constants.W_OK);
+    // Windows can open a directory for appending.
+    if (statSync(file, { throwIfNoEntry: false })?.isDirectory() === true) throw new Error('it is a directory');
+    return true;
+  } catch (error) {
+    console.error(`cannot write ${file}: ${error instanceof Error ? error.message : String(error)}`);
+    return false;
+  }
+}
+
+/**
+ * Applies `--client-port` to the host's ports only. The exception is a scenario that names those ports: its commands
+ * run inside the simulation, so the simulated members must have the same ports.
+ */
+async function choosePorts({ cluster: given }: HeadlessArguments, text: string): Promise<Pick<HeadlessSetup, 'cluster' | 'hostPort'>> {
+  const { clientPort, ...cluster } = given;
+  if (clientPort === undefined) return { cluster };
+  if (clientPort === 0) return { cluster, hostPort: await freeClientPort(HOST_PORTS_MAX) };
+  // A file saved with a different --client-port names its own ports, which may overlap the host's.
+  const saved = Number(/^play new .*--client-port[ =](\d+)/m.exec(text)?.[1] ?? clientPort);
+  const own = saved === clientPort ? [] : hostPortsFrom(saved);
+  const namesHostPorts = hostPortsFrom(clientPort).some((port) => !own.includes(port) && new RegExp(`\\b${port}\\b`).test(text));
+  return { cluster: namesHostPorts ? given : cluster, hostPort: clientPort };
+}
+
+export async function runHeadless(given: HeadlessArguments): Promise<number> {
+  const text = given.file === undefined ? '' : readFile(given.file);
+  if (text === undefined || ![given.trace, given.save].every(isWritable)) return 1;
+  const ports = await choosePorts(given, text);
+  const descriptor = given.trace === undefined ? undefined : openSync(given.trace, 'w');
+  // What the command beside it prints stands alone on standard output.
+  const print = (said: string): void => void (given.command.length > 0 ? process.stderr : process.stdout).write(said);
+  const exports = [given.trace, given.save].filter((file) => file !== undefined);
+  const sensitive = new SensitiveContent();
+  const cluster = new HeadlessCluster({
+    ...(exports.length === 0 ? {} : { onCommand: (command) => sensitive.add(command) }),
+    text,
+    ...ports,
+    print,
+    // `play script` prints the recording.
+    ...(given.save !== undefined || /\bplay\s+script\b/.test(text) ? { recordedBytesMax: FILE_BYTES_MAX } : {}),
+    ...(descriptor === undefined ? {} : { trace: { block: (bytes: Uint8Array) => writeFileSync(descriptor, bytes) } }),
+  });
+  const interruption = onInterruption(() => cluster.stop());
+  let code: number | undefined;
+  let isOver = false;
+  let beside: ChildCommand | undefined;
+  const start = async (): Promise<void> => {
+    if (!(await cluster.ready()) || isOver) return;
+    const endpoints = cluster.endpoints;
+    print(`A cluster of ${endpoints.length} serves clients:\n  etcdctl --endpoints=${endpoints.join(',')} put hello world\n`);
+    if (given.command.length === 0) return;
+    beside = runCommand(given.command, endpoints);
+    code = await beside.done;
+    cluster.stop();
+  };
+  void start();
+  try {
+    const end = await cluster.play(() => {
+      if (given.file !== undefined)
+        print(`${given.file} is done; the cluster goes on${given.command.length > 0 ? '' : ' until Ctrl-C'}.\n`);
+    });
+    isOver = true;
+    const wasEnded = code === undefined && end.failure !== undefined;
+    const signal = interruption.signal();
+    // The terminal sent Ctrl-C to the command too. Let it react before it gets SIGTERM.
+    if (signal === 'SIGINT' && beside !== undefined) await Promise.race([beside.done, sleep(CTRL_C_MILLIS, undefined, { ref: false })]);
+    await beside?.end();
+    beside = undefined;
+    // The exit code of a command that was killed here does not count.
+    if (!reportRun(given, text, end, print)) return wasEnded ? 1 : code || 1;
+    // A signal is the normal way to stop a cluster, but a command that was cut short has not passed.
+    const isCutShort = signal !== undefined && (given.command.length > 0 || signal === 'SIGPIPE');
+    return code || (isCutShort ? signalExitCode(signal) : 0);
+  } catch (error) {
+    console.error(`etcd-playground: ${error instanceof Error ? error.message : String(error)}`);
+    return 1;
+  } finally {
+    isOver = true;
+    await beside?.end();
+    await interruption.dispose();
+    if (sensitive.found.length > 0) for (const file of exports.filter(existsSync)) console.error(sensitiveWarning(file, sensitive.found));
+    if (descriptor !== undefined) closeSync(descriptor);
+  }
+}

@@ -1,0 +1,40 @@
+/** What `etcd-playground` and `npm start` both run. */
+
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+import { runHeadless } from '#node/cli/playground/headless.ts';
+import { findPackageFolder } from '#node/cli/playground/package-folder.ts';
+import { runSite, type PageSource } from '#node/cli/playground/site.ts';
+import { readArguments, USAGE } from '#node/server/arguments.ts';
+import { builtFiles } from '#node/server/page/site.ts';
+
+const packageFolder = (): string => findPackageFolder(dirname(fileURLToPath(import.meta.url)));
+
+function version(): string {
+  const text = readFileSync(join(packageFolder(), 'package.json'), 'utf8');
+  return (JSON.parse(text) as { readonly version: string }).version; // our own package.json
+}
+
+const BUILT: PageSource = { openFiles: () => builtFiles(join(packageFolder(), 'dist')), loopback: '127.0.0.1', port: 5170 };
+
+/** @returns the exit code */
+export async function main(args: readonly string[], page: PageSource = BUILT): Promise<number> {
+  const read = readArguments(args, process.env);
+  switch (read.type) {
+    case 'error':
+      console.error(`etcd-playground: ${read.message}\nTry: etcd-playground --help`);
+      return 2;
+    case 'help':
+      process.stdout.write(USAGE);
+      return 0;
+    case 'version':
+      console.log(version());
+      return 0;
+    case 'headless':
+      return runHeadless(read);
+    case 'site':
+      return runSite(read, page, version());
+  }
+}

@@ -1,0 +1,146 @@
+/** `etcd-playground`: serves the page, says where it is, and opens it in the browser. */
+
+import { readFileSync } from 'node:fs';
+import { networkInterfaces } from 'node:os';
+
+import open from 'open';
+
+import { DEFAULT_HOST_PORT, HOST_PORTS_MAX } from '#base/text/host-ports.ts';
+import type { SiteArguments } from '#node/server/arguments.ts';
+import type { AttachQuery } from '#protocol/attached.ts';
+import { readEndpoints } from '#runtime/remote/endpoints.ts';
+import { readAccess } from '#node/server/attach/access.ts';
+import { AttachedAnswers } from '#node/server/attach/page-answers.ts';
+import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import { readerFrom } from '#node/server/attach/gateway.ts';
+import { freeClientPort } from '#node/server/ports/free-ports.ts';
+import { serveSite, type OpenPageFiles, type ServedSite } from '#node/server/page/site.ts';
+import { PageConnection } from '#node/server/page/page-connection.ts';
+
+/** Where the page comes from, and its usual address. A browser stores runs by that address, so it never changes. */
+export interface PageSource {
+  readonly openFiles: OpenPageFiles;
+  /** What 127.0.0.1 is called in it. */
+  readonly loopback: string;
+  readonly port: number;
+}
+
+const EXIT_DELAY_MILLIS = 500;
+const LOCAL = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/;
+const EVERYWHERE = new Set(['0.0.0.0', '::']);
+
+/** Addresses under which the page is reached; the first one is that of this machine itself. */
+function addressesOf(host: string, port: number, loopback: string): readonly string[] {
+  const names = EVERYWHERE.has(host)
+    ? [
+        '127.0.0.1',
+        ...Object.values(networkInterfaces()).flatMap((each = []) =>
+          each.filter(({ family, internal }) => family === 'IPv4' && !internal).map(({ address }) => address),
+        ),
+      ]
+    : [host.includes(':') ? `[${host}]` : host];
+  return names.map((name) => `http://${name === '127.0.0.1' ? loopback : name}:${port}/`);
+}
+
+function printPorts(ports: readonly number[]): void {
+  if (ports.length === 0) console.log('No cluster is open for clients.');
+  else
+    console.log(
+      `The cluster of the page serves clients: etcdctl --endpoints=${ports.map((port) => `127.0.0.1:${port}`).join(',')} put hello world`,
+    );
+}
+
+function printPortFailure(port: number, error: Error): void {
+  console.log(`Port ${port} cannot be opened for clients (${error.message}).`);
+  console.log('Start with --client-port 12379 to have others.');
+}
+
+function printRefusedPorts(ports: readonly number[]): void {
+  console.log(`The page asked for ports that do not match --client-port: ${ports.join(', ')}. Open the address printed above.`);
+}
+
+const stopped = (): Promise<void> =>
+  new Promise((resolve) => {
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => resolve());
+  });
+
+/** What the command line says of a cluster, as a page would. @throws Error if a file cannot be read */
+function queryOf(endpoints: readonly string[], { cacert, cert, key, user = '', password = '' }: SiteArguments['access'] = {}): AttachQuery {
+  const read = (file: string | undefined): string => {
+    if (file === undefined) return '';
+    const text = readFileSync(file, 'utf8');
+    if (text === '') throw new Error(`${file} is empty`);
+    return text;
+  };
+  return { endpoints: endpoints.join(','), user, password, ca: read(cacert), cert: read(cert), key: read(key) };
+}
+
+/** @throws Error if something is no certificate or key */
+function readerFor(query: AttachQuery, mayWrite: boolean): RealClusterReader {
+  const user = query.user === '' ? undefined : { name: query.user, password: query.password };
+  return readerFrom(readEndpoints(query.endpoints, query), readAccess(query), user, mayWrite);
+}
+
+/** What the user can do with the page. */
+function introduction({ attach, write }: SiteArguments, hasClientPorts: boolean): readonly string[] {
+  if (attach !== undefined)
+    return [
+      `It shows the real cluster at ${attach.join(', ')}, and changes ${write ? 'it when you agree to a command' : 'nothing there'}.`,
+    ];
+  return [
+    'Break a cluster: kill its leader, cut the network, freeze a disk, and go back in time.',
+    hasClientPorts
+      ? 'While the page is open, etcdctl and your own programs can use its cluster.'
+      : 'Client ports need a page at 127.0.0.1: --host 0.0.0.0 serves that one too.',
+  ];
+}
+
+export async function runSite(given: SiteArguments, { openFiles, loopback, port }: PageSource, version: string): Promise<number> {
+  const wanted = given.port ?? port;
+  // A copy of a real cluster keeps off the usual ports: that cluster may have them, and its clients dial them.
+  const wantedClientPort = given.clientPort ?? (given.attach === undefined ? undefined : 0);
+  const clientPort = wantedClientPort === 0 ? await freeClientPort(HOST_PORTS_MAX) : wantedClientPort;
+  const events = { opened: printPorts, failed: printPortFailure, refused: printRefusedPorts };
+  const connection = new PageConnection(events, clientPort ?? DEFAULT_HOST_PORT);
+  const readerOf = (query: AttachQuery): RealClusterReader => readerFor(query, given.write);
+  const attached = new AttachedAnswers({ secret: connection.secret, readerOf });
+  let secret: string | undefined;
+  try {
+    secret = given.attach === undefined ? undefined : attached.add(readerOf(queryOf(given.attach, given.access)));
+  } catch (error) {
+    console.error(`etcd-playground: ${error instanceof Error ? error.message : String(error)}`);
+    return 1;
+  }
+  let site: ServedSite;
+  try {
+    site = await serveSite(openFiles, given.host, wanted, (...asked) => connection.upgrade(...asked), attached.answer);
+  } catch (error) {
+    console.error(`etcd-playground: cannot serve at ${given.host}:${wanted}: ${error instanceof Error ? error.message : String(error)}`);
+    return 1;
+  }
+  if (wanted !== 0 && site.port !== wanted) console.log(`Port ${wanted} is taken; ${site.port} is the next free one.`);
+  const [plain = '', ...others] = addressesOf(given.host, site.port, loopback);
+  const query = Object.entries({ attached: secret, clients: connection.secret, 'client-port': clientPort })
+    .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`))
+    .join('&');
+  // Only a page on this machine has the client ports.
+  const address = LOCAL.test(plain) ? `${plain}?${query}` : plain;
+  const done = stopped();
+  console.log(
+    [
+      `etcd playground ${version}`,
+      ...introduction(given, LOCAL.test(plain)),
+      ...others.map((other) => `From other machines: ${other}`),
+      'Ctrl-C ends it. Open:',
+      '',
+      address,
+    ].join('\n'),
+  );
+  if (given.open) await open(address).catch(() => console.log('No browser could be opened: open the address yourself.'));
+  await done;
+  await connection.close();
+  await site.close();
+  // grpc-js cannot abort a TCP connect, so an unreachable member would keep the process alive for minutes.
+  setTimeout(() => process.exit(), EXIT_DELAY_MILLIS).unref();
+  return 0;
+}

@@ -1,0 +1,34 @@
+/**
+ * A lesson on the command line: played by its own way, with every answer and goal held against what came out, and each
+ * question that names a rule played with it broken.
+ */
+
+import type { BrokenRule } from '#base/broken-rule.ts';
+import { adviceOn } from '#runtime/lessons/advice.ts';
+import { checkRules, playLessonSync, rightOf } from '#runtime/lessons/check-lesson.ts';
+import type { LessonProblem } from '#runtime/lessons/lesson.ts';
+import { readLesson } from '#runtime/lessons/read-lesson.ts';
+
+/** Plays a file, prints what came out, and gives the exit code. */
+export function reportLesson(file: string, text: string, broken: readonly BrokenRule[]): number {
+  const read = readLesson(text);
+  if (read.type === 'error') return refuse(file, [read]);
+  const { lesson } = read;
+  const played = playLessonSync(lesson, { broken, print: (said) => void process.stdout.write(said) });
+  const [language = ''] = lesson.languages;
+  console.log(`\n${lesson.title[language] ?? ''}`);
+  for (const [i, beat] of played.beats.entries()) {
+    const { type, text: said } = lesson.beats[i] ?? { type: 'see', text: lesson.title };
+    const right = beat.choices.length === 0 ? '' : ` → ${rightOf(beat).join(', ') || 'none'}`;
+    console.log(`${`${i + 1}`.padStart(3)} ${(beat.to / 1e6).toFixed(3).padStart(8)} s  ${type}: ${said[language] ?? ''}${right}`);
+  }
+  if (played.problem !== undefined) return refuse(file, [played.problem]);
+  if (broken.length > 0) return 0;
+  for (const { line, message } of adviceOn(lesson, played)) console.log(`${file}:${line}: could be better: ${message}`);
+  return refuse(file, checkRules(lesson, played));
+}
+
+function refuse(file: string, problems: readonly LessonProblem[]): number {
+  for (const { line, message } of problems) console.error(`${file}:${line}: ${message.replaceAll('\n', '\n  ')}`);
+  return problems.length === 0 ? 0 : 1;
+}

@@ -1,0 +1,135 @@
+/**
+ * `npm run scenario -- FILE [--hash] [--trace FILE] [--check] [--calm] [--break RULE]`: plays a scenario file headless,
+ * as fast as possible, and prints what the terminal would. The first failed expectation ends the run with its line on
+ * standard error and exit code 1. With `--check` all checks of chaos runs look on, and what they find is printed (exit
+ * code 1); `--calm` implies `--check` and says that nothing but members that come back may disturb a leader.
+ * `--break` breaks a rule on purpose. With `--hash` the last line is `trace sha256 HEX`. A lesson (docs/lessons.md) is
+ * played and checked: every answer, every goal.
+ */
+
+import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+
+import { playChecked } from '#analysis/chaos/checked-scenario.ts';
+import { SeenViolations } from '#analysis/checker/live/seen-violations.ts';
+import { violationText, type Violation } from '#analysis/checker/report/violation.ts';
+import { reportLesson } from '#node/cli/scenario-lesson.ts';
+import { readScript } from '#base/files/script.ts';
+import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
+import { isLesson } from '#runtime/lessons/lesson-lines.ts';
+import { playScenarioSync } from '#sim/scenario/driver.ts';
+import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
+import { loadScenario, type LoadedScenario } from '#sim/scenario/load.ts';
+import { possibleState } from '#analysis/reachability/play-command/possible.ts';
+import { PROGRAMS } from '#sim/traffic/programs.ts';
+import type { OutputSink } from '#sim/scenario/scenario.ts';
+import type { ScenarioFailure } from '#sim/scenario/scenario.ts';
+import type { TraceSink } from '#sim/state/trace-log.ts';
+
+const USAGE = 'usage: npm run scenario -- FILE [--hash] [--trace FILE] [--check] [--calm] [--break RULE]';
+
+interface Arguments {
+  readonly file: string;
+  readonly hash: boolean;
+  readonly trace: string | undefined;
+  readonly check: boolean;
+  readonly calm: boolean;
+  readonly broken: readonly BrokenRule[];
+}
+
+/** The arguments, or what is wrong with them. */
+export function readArguments(args: readonly string[]): Arguments | string {
+  let file: string | undefined;
+  let hash = false;
+  let trace: string | undefined;
+  let check = false;
+  let calm = false;
+  const broken: BrokenRule[] = [];
+  for (let i = 0; i < args.length; i++) {
+    const arg = args[i] ?? '';
+    if (arg === '--hash') hash = true;
+    else if (arg === '--check') check = true;
+    else if (arg === '--calm') calm = true;
+    else if (arg === '--break') {
+      const name = args[++i];
+      const rule = BROKEN_RULES.find((known) => known === name);
+      if (rule === undefined) return `--break: one of ${BROKEN_RULES.join(', ')}`;
+      broken.push(rule);
+    } else if (arg === '--trace') {
+      trace = args[++i];
+      if (trace === undefined) return '--trace needs a file';
+    } else if (arg.startsWith('-')) return `unknown flag ${arg}`;
+    else if (file !== undefined) return `one file at a time, not ${arg} too`;
+    else file = arg;
+  }
+  return file === undefined ? 'a file is missing' : { file, hash, trace, check: check || calm, calm, broken };
+}
+
+function readScenario(file: string): string | undefined {
+  try {
+    const read = readScript(readFileSync(file), { lessons: true });
+    if (read.type === 'ok') return read.text;
+    console.error(`${file}: ${read.message}`);
+    return undefined;
+  } catch (error) {
+    console.error(`cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`);
+    return undefined;
+  }
+}
+
+function main(args: readonly string[]): number {
+  const read = readArguments(args);
+  if (typeof read === 'string') {
+    console.error(`${read}\n${USAGE}`);
+    return 2;
+  }
+  const text = readScenario(read.file);
+  if (text === undefined) return 1;
+  if (text.split('\n').every((line) => line.trim() === '' || line.trim().startsWith('#'))) {
+    console.error(`${read.file}: the scenario has no commands`);
+    return 1;
+  }
+  if (isLesson(text)) {
+    if (read.check || read.hash || read.trace !== undefined) console.error('Warning: --check, --hash and --trace do not apply to lessons.');
+    return reportLesson(read.file, text, read.broken);
+  }
+  const descriptor = read.trace === undefined ? undefined : openSync(read.trace, 'w');
+  const sink = descriptor === undefined ? {} : { trace: { block: (bytes: Uint8Array) => writeFileSync(descriptor, bytes) } };
+  const end = play(read, text, sink);
+  if (descriptor !== undefined) closeSync(descriptor);
+  const { failure } = end;
+  if (failure !== undefined) console.error(`${read.file}:${failure.line}: ${failure.text}\n  ${failure.message.replaceAll('\n', '\n  ')}`);
+  for (const violation of end.violations) console.log(violationText(violation));
+  if (read.check) console.log(`${end.violations.length} violations`);
+  if (read.hash) console.log(`trace sha256 ${end.hash}`);
+  return failure === undefined && end.violations.length === 0 ? 0 : 1;
+}
+
+interface PlayedScenario {
+  readonly failure: ScenarioFailure | undefined;
+  readonly hash: string;
+  readonly violations: readonly Violation[];
+}
+
+function play({ check, calm, broken }: Arguments, text: string, sink: { readonly trace?: TraceSink }): PlayedScenario {
+  const print = (said: string): void => void process.stdout.write(said);
+  const output: OutputSink = (_process, _stderr, data) => void process.stdout.write(data);
+  const load = (file: string, script: string): LoadedScenario => loadScenario(file, script, PROGRAMS);
+  const setup = { text, broken, print, output, load, possible: possibleState, ...sink };
+  if (check) {
+    const { violations, failure, traceHash } = playChecked({ ...setup, disruption: calm, atEnd: 'if-level' }, createEtcdHost());
+    return { violations, failure, hash: traceHash };
+  }
+  const seen = new SeenViolations();
+  const looking = { listener: seen.listener, violations: seen.names };
+  const { failure, world } = playScenarioSync({ ...setup, ...looking, programs: PROGRAMS }, createEtcdHost(), {
+    begun: (begun) => seen.begun(begun),
+    over: ({ work }, played) =>
+      seen.played(
+        played,
+        work.map(({ actor }) => actor),
+      ),
+  });
+  return { violations: [], failure, hash: world.traceHash().hash };
+}
+
+process.exitCode = main(process.argv.slice(2));

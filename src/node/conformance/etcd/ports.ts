@@ -1,0 +1,252 @@
+/**
+ * `conformance ports`: recorded sessions of etcd, replayed through real client ports by curl and by the real etcdctl of
+ * the recorded release. The cluster listens on free ports, which stand for the usual ones in commands and output.
+ */
+
+import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { Lab, labOptions, type Outcome } from '#node/conformance/etcd/lab.ts';
+import { LabPorts } from '#node/conformance/etcd/lab-ports.ts';
+import { substitute, type Bindings } from '#node/conformance/etcd/placeholders.ts';
+import { isBusy, Processes, type Invocation, type Running } from '#node/conformance/etcd/processes.ts';
+import { differences, filesUnder, headOf } from '#node/conformance/etcd/run.ts';
+import { parseTranscript, type Expected, type Step, type Transcript } from '#node/conformance/etcd/transcript.ts';
+import type { ConformanceCount } from '#node/conformance/raft/run.ts';
+import { lex } from '#terminal/text/lexer.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
+import { freeClientPort, SHORT_PORTS } from '#node/server/ports/free-ports.ts';
+import { ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
+
+/** Steps that are not run, with the reason. None of them changes the cluster. `docs/headless.md` lists them too. */
+const LEFT_OUT: readonly (readonly [RegExp, string])[] = [
+  [/^curl [^']*:2[345]80\//, 'peer ports are not open'],
+  [/(?:^curl [^']*|--endpoints=\S*):(?!2[345]79)\d|--endpoints=""/, 'it dials an address outside the cluster'],
+];
+
+/** As the recorder waits after it starts a command in the background, and before a signal. */
+const SETTLE_MILLIS = 600;
+const SIGNAL_MILLIS = 400;
+/** How long a background command may take to send its first request, or to print what it was sent. */
+const PATIENCE_MILLIS = 10_000;
+/** In the place of the clients' own timeouts of a few seconds, which a busy machine exceeds. */
+const TIMEOUT_SECONDS = 60;
+/** For a curl that is to print what comes, and then time out. */
+const CURL_SECONDS = 5;
+const POLL_MILLIS = 20;
+const MEMBERS_MAX = 3;
+
+const USUAL_PORT = 2379;
+const PORT_STEP = 100;
+const ADDRESS = /\b(127\.0\.0\.1|localhost):(\d{4})\b/g;
+
+/** Client ports from another one on. They have as many digits as the usual ones, so that tables come out as wide. */
+class OtherPorts {
+  readonly first: number;
+
+  constructor(first: number) {
+    this.first = first;
+  }
+
+  toHere(text: string): string {
+    return this.#moved(text, USUAL_PORT, this.first);
+  }
+
+  toUsual(text: string): string {
+    return this.#moved(text, this.first, USUAL_PORT);
+  }
+
+  #moved(text: string, from: number, to: number): string {
+    return text.replace(ADDRESS, (all, host: string, port: string) => {
+      const member = (Number(port) - from) / PORT_STEP;
+      return Number.isInteger(member) && member >= 0 && member < MEMBERS_MAX ? `${host}:${to + member * PORT_STEP}` : all;
+    });
+  }
+}
+
+/** Whether the recorded client gave up waiting; 28 is curl's code for that. */
+const timesOut = ({ stderr, code }: Expected): boolean => stderr.includes('deadline exceeded') || code === '28';
+
+/** The same command, with timeouts that the load of this machine does not reach. */
+function patient(given: Invocation, isTimeoutWanted: boolean): Invocation {
+  const { program, args, env } = given;
+  if (program === 'curl') {
+    const seconds = isTimeoutWanted ? CURL_SECONDS : TIMEOUT_SECONDS;
+    return { ...given, args: args.map((arg, i) => (args[i - 1] === '--max-time' ? String(seconds) : arg)) };
+  }
+  if (isTimeoutWanted || args.some((arg) => /^--\S*timeout/.test(arg))) return given;
+  const timeout = `${TIMEOUT_SECONDS}s`;
+  if (env['ETCDCTL_API'] === '2') return { ...given, args: [`--timeout=${timeout}`, `--total-timeout=${timeout}`, ...args] };
+  return { ...given, env: { ETCDCTL_DIAL_TIMEOUT: timeout, ETCDCTL_COMMAND_TIMEOUT: timeout, ...env } };
+}
+
+/**
+ * Waits until the condition holds, or gives up when the program has long been idle: the comparison that follows shows
+ * what is missing.
+ */
+async function waitFor({ child }: Running, holds: () => boolean): Promise<void> {
+  for (let waited = 0; waited < PATIENCE_MILLIS && !holds(); waited += isBusy(child) ? 0 : POLL_MILLIS) await sleep(POLL_MILLIS);
+}
+
+interface Setup {
+  readonly lab: Lab;
+  readonly served: LabPorts;
+  readonly ports: OtherPorts;
+  readonly etcdctl: string;
+  /** The recorder took the newer gateway's blanks out. */
+  readonly isCompact: boolean;
+}
+
+/** Mutable; one for each recorded file. */
+class PortSession {
+  readonly #setup: Setup;
+  readonly #processes = new Processes();
+  readonly #bindings: Bindings = new Map();
+  readonly #background = new Map<string, Running>();
+
+  constructor(setup: Setup) {
+    this.#setup = setup;
+  }
+
+  end(): void {
+    this.#processes.end();
+  }
+
+  #invocation(line: string, stdin: string): Invocation {
+    const { ports, etcdctl } = this.#setup;
+    const lexed = lex(ports.toHere(substitute(line, this.#bindings)));
+    if (lexed.type === 'error') throw new Error(lexed.message);
+    const words = lexed.tokens.map(({ text }) => text);
+    const first = words.findIndex((word) => !/^[A-Z][A-Z0-9_]*=/.test(word));
+    const variables: readonly (readonly string[])[] = words
+      .slice(0, first)
+      .map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]);
+    const env: Record<string, string> = { ETCDCTL_API: '3' };
+    // etcdctl refuses to be told twice.
+    if (!words.some((word) => word.startsWith('--endpoint')))
+      env['ETCDCTL_ENDPOINTS'] = `${words.includes('ETCDCTL_API=2') ? 'http://' : ''}127.0.0.1:${ports.first}`;
+    for (const [name = '', value = ''] of variables) env[name] = value;
+    const program = words[first] === 'etcdctl' ? etcdctl : (words[first] ?? '');
+    return { program, args: words.slice(first + 1), env, stdin: substitute(stdin, this.#bindings) };
+  }
+
+  #compare(step: Extract<Step, Expected>, { stdout, stderr, code }: Outcome, bindings = this.#bindings): readonly string[] {
+    const { ports, isCompact } = this.#setup;
+    return differences(step, { stdout: ports.toUsual(stdout), stderr: ports.toUsual(stderr), code }, bindings, isCompact);
+  }
+
+  async step(step: Step): Promise<readonly string[]> {
+    const { lab, served } = this.#setup;
+    switch (step.type) {
+      case 'command': {
+        const invocation = patient(this.#invocation(step.command, step.stdin ?? ''), timesOut(step));
+        const mayHurry = invocation.program === 'curl' && !timesOut(step) && !this.#isEtcdctlRunning;
+        return this.#compare(step, await served.during(this.#processes.run(invocation), mayHurry));
+      }
+      case 'background':
+        await this.#startInBackground(step);
+        return [];
+      case 'signal':
+      case 'wait': {
+        const running = this.#background.get(step.name);
+        if (running === undefined) throw new Error(`${step.name} was not started`);
+        if (step.type === 'signal') {
+          lab.pass(SIGNAL_MILLIS * 1000);
+          const soFar = (): Outcome => ({ ...running.printed(), code: step.code ?? '' });
+          await waitFor(running, () => this.#compare(step, soFar(), new Map(this.#bindings)).length === 0);
+          running.child.kill(step.signal === 'TERM' ? 'SIGTERM' : 'SIGINT');
+        }
+        return this.#compare(step, await served.during(running.outcome));
+      }
+      case 'sleep':
+        await this.#sleep(step.seconds);
+        return [];
+      case 'op':
+        lab.operate(step.words);
+        await served.update();
+        return [];
+    }
+  }
+
+  async #startInBackground({ name, command, stdin }: Extract<Step, { type: 'background' }>): Promise<void> {
+    const { lab, served } = this.#setup;
+    const before = served.connections;
+    const invocation = this.#invocation(command, stdin);
+    // curl sends one request, and has no timeout unless the recording wants one.
+    const isCurl = invocation.program === 'curl';
+    const running = this.#processes.start(isCurl ? invocation : patient(invocation, false));
+    this.#background.set(name, running);
+    await waitFor(running, () => (served.connections > before && served.isIdle) || running.child.exitCode !== null);
+    if (!isCurl) await this.#untilQuiet(running);
+    lab.pass(SETTLE_MILLIS * 1000);
+  }
+
+  /** Time must not jump then: an etcdctl in the background renews its lease by the wall clock. */
+  get #isEtcdctlRunning(): boolean {
+    const children = Array.from(this.#background.values(), ({ child }) => child);
+    return children.some(({ spawnfile, exitCode, killed }) => spawnfile === this.#setup.etcdctl && exitCode === null && !killed);
+  }
+
+  async #sleep(seconds: number): Promise<void> {
+    const { lab } = this.#setup;
+    if (!this.#isEtcdctlRunning) return lab.pass(seconds * MICROS_PER_SECOND);
+    for (let passed = 0; passed < seconds * 1000; passed += POLL_MILLIS) {
+      await sleep(POLL_MILLIS);
+      lab.pass(POLL_MILLIS * 1000);
+    }
+  }
+
+  /** Until a background command has stopped sending, and not for lack of a processor. */
+  async #untilQuiet({ child }: Running): Promise<void> {
+    const { served } = this.#setup;
+    for (let quiet = 0; quiet < SETTLE_MILLIS;) {
+      const before = served.inputs;
+      await sleep(POLL_MILLIS);
+      quiet = served.inputs === before && !isBusy(child) ? quiet + POLL_MILLIS : 0;
+    }
+  }
+}
+
+/** @param note is told of each step that is left out. @returns what differs, as lines to print */
+async function replay({ steps, leader, ...recorded }: Transcript, note: (line: string) => void): Promise<readonly string[]> {
+  const options = labOptions(recorded);
+  if (typeof options === 'string') return [options];
+  const etcdctl = ETCDCTL_RELEASES.find(({ version, isMissing }) => version === recorded.version && !isMissing)?.program;
+  if (etcdctl === undefined) return [`etcdctl ${recorded.version} is not on this machine`];
+  const ports = new OtherPorts(await freeClientPort(MEMBERS_MAX, SHORT_PORTS));
+  const lab = new Lab({ ...options, clientPort: ports.first });
+  const served = new LabPorts(lab);
+  const session = new PortSession({ lab, served, ports, etcdctl, isCompact: recorded.gateway === '2' });
+  const problems: string[] = [];
+  try {
+    lab.begin(leader);
+    await served.update();
+    for (const step of steps) {
+      const place = `line ${step.line}: ${headOf(step)}`;
+      const [, reason] = LEFT_OUT.find(([pattern]) => pattern.test(headOf(step))) ?? [];
+      if (reason !== undefined) {
+        note(`${place}: ${reason}`);
+        continue;
+      }
+      const found = await session.step(step).catch((error: unknown) => [`  ${String(error)}`]);
+      if (found.length > 0) problems.push(place, ...found);
+    }
+  } finally {
+    session.end();
+    await served.close();
+    lab.dispose();
+  }
+  return problems;
+}
+
+/** Replays all transcripts of these files and folders. */
+export async function runPorts(paths: readonly string[], out: (line: string) => void): Promise<ConformanceCount> {
+  const files = paths.flatMap((path) => filesUnder(path, '.txt'));
+  let passed = 0;
+  for (const file of files) {
+    const problems = await replay(parseTranscript(readFileSync(file, 'utf8')), (line) => out(`left out: ${file}, ${line}`));
+    if (problems.length === 0) passed++;
+    else out([`FAIL ${file}`, ...problems.map((line) => `  ${line}`)].join('\n'));
+  }
+  return { passed, failed: files.length - passed };
+}

@@ -1,0 +1,115 @@
+/** The real programs of a recorded session, in a folder of their own. */
+
+import { spawn, type ChildProcess, type ChildProcessWithoutNullStreams } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Readable } from 'node:stream';
+
+import { textOf, type Outcome } from '#node/conformance/etcd/lab.ts';
+
+/** Against what hangs. */
+const COMMAND_MILLIS_MAX = 180_000;
+/** A Go program that lives for milliseconds starts faster with one thread and no collector. */
+const ENVIRONMENT = { PATH: process.env['PATH'], GOMAXPROCS: '1', GOGC: 'off' };
+/** The shell prints it on both streams after a command, followed by the exit code. */
+const END = randomUUID();
+const CODE_DIGITS = 3;
+const INPUT = '.input';
+
+export interface Invocation {
+  readonly program: string;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly stdin: string;
+}
+
+export interface Running {
+  readonly child: ChildProcess;
+  readonly printed: () => Omit<Outcome, 'code'>;
+  readonly outcome: Promise<Outcome>;
+}
+
+const quoted = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`;
+
+function readCommand(stream: Readable): Promise<{ readonly text: string; readonly code: string }> {
+  return new Promise((resolve, reject) => {
+    let all = Buffer.alloc(0);
+    const closed = (): void => reject(new Error(`it did not end, and printed: ${textOf([all])}`));
+    const read = (data: Buffer): void => {
+      all = Buffer.concat([all, data]);
+      const at = all.length - END.length - CODE_DIGITS;
+      if (at < 0 || !all.includes(END, at)) return;
+      stream.off('data', read).off('close', closed);
+      resolve({ text: textOf([all.subarray(0, at)]), code: String(Number(all.toString('latin1', at + END.length))) });
+    };
+    stream.on('data', read).on('close', closed);
+  });
+}
+
+/** Whether a thread of it runs, or waits for a processor or the disk. Only Linux tells. */
+export function isBusy({ pid }: ChildProcess): boolean {
+  try {
+    return readdirSync(`/proc/${pid}/task`).some((task) => /\) [RD] /.test(readFileSync(`/proc/${pid}/task/${task}/stat`, 'latin1')));
+  } catch {
+    return false;
+  }
+}
+
+/** Mutable; until {@link Processes.end}. */
+export class Processes {
+  readonly #folder = mkdtempSync(join(tmpdir(), 'recorded-'));
+  readonly #started: ChildProcess[] = [];
+  #shell: ChildProcessWithoutNullStreams | undefined;
+
+  /** Runs a program to its end, one at a time. A shell starts it: forking Node costs as much as the program. */
+  async run({ program, args, env, stdin }: Invocation): Promise<Outcome> {
+    if (process.platform === 'win32') {
+      // Windows has neither sh nor process groups.
+      const { child, outcome } = this.start({ program, args, env, stdin });
+      child.stdin?.end();
+      return outcome;
+    }
+    const shell = (this.#shell ??= spawn('sh', { cwd: this.#folder, env: ENVIRONMENT, detached: true }));
+    if (stdin !== '') writeFileSync(join(this.#folder, INPUT), stdin);
+    const words = [...Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`), ...[program, ...args].map(quoted)];
+    const end = `printf ${END}%0${CODE_DIGITS}d $?`;
+    shell.stdin.write(`${words.join(' ')} <${stdin === '' ? '/dev/null' : INPUT}; ${end}; ${end} >&2\n`);
+    const timer = setTimeout(() => {
+      this.#shell = undefined;
+      if (shell.pid !== undefined) process.kill(-shell.pid, 'SIGKILL'); // its group, with the program
+    }, COMMAND_MILLIS_MAX);
+    const [stdout, stderr] = await Promise.all([readCommand(shell.stdout), readCommand(shell.stderr)]).finally(() => clearTimeout(timer));
+    return { stdout: stdout.text, stderr: stderr.text, code: stdout.code };
+  }
+
+  /** Starts a program in the background; its input stays open. */
+  start({ program, args, env, stdin }: Invocation): Running {
+    const child = spawn(program, args, {
+      cwd: this.#folder,
+      env: { ...ENVIRONMENT, ...env },
+      timeout: COMMAND_MILLIS_MAX,
+      killSignal: 'SIGKILL',
+    });
+    this.#started.push(child);
+    const [stdout, stderr]: [Buffer[], Buffer[]] = [[], []];
+    child.stdout.on('data', (data: Buffer) => stdout.push(data));
+    child.stderr.on('data', (data: Buffer) => stderr.push(data));
+    child.stdin.on('error', () => undefined); // it has ended without reading
+    child.stdin.write(stdin);
+    const printed = () => ({ stdout: textOf(stdout), stderr: textOf(stderr) });
+    const outcome = new Promise<Outcome>((resolve, reject) => {
+      child.on('error', reject);
+      child.on('close', (code, signal) => resolve({ ...printed(), code: signal === null ? `${code ?? 0}` : `signal ${signal.slice(3)}` }));
+    });
+    return { child, printed, outcome };
+  }
+
+  end(): void {
+    this.#shell?.stdin.end();
+    for (const child of this.#started) child.kill('SIGKILL');
+    // Windows locks a working directory until its process has exited.
+    rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+}

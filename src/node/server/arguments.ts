@@ -1,0 +1,234 @@
+/** The command line of `etcd-playground`. */
+
+import { parseArgs, type ParseArgsConfig } from 'node:util';
+
+import type { RunOptionsInput } from '#terminal/world-command.ts';
+import { PROFILE_CHOICE, profileOf } from '#base/profile.ts';
+import { readEndpoints } from '#runtime/remote/endpoints.ts';
+
+export interface HeadlessArguments {
+  readonly type: 'headless';
+  /** A scenario file; undefined: a cluster without faults. */
+  readonly file: string | undefined;
+  /** What the command line says of the cluster; `clientPort` 0 is a free one. */
+  readonly cluster: RunOptionsInput;
+  readonly trace: string | undefined;
+  readonly save: string | undefined;
+  /** A command that runs while the cluster does; empty: the cluster runs until it is stopped. */
+  readonly command: readonly string[];
+}
+
+type AccessArguments = Readonly<Partial<Record<keyof typeof ACCESS, string | undefined>>>;
+type Environment = Readonly<Record<string, string | undefined>>;
+
+export interface SiteArguments {
+  readonly type: 'site';
+  readonly host: string;
+  /** Undefined: the default port. */
+  readonly port: number | undefined;
+  /** Client port of the first member; 0 takes a free one, undefined keeps that of the page's cluster. */
+  readonly clientPort: number | undefined;
+  readonly open: boolean;
+  /** Endpoints of a real cluster that the page shows; undefined: it has one of its own. */
+  readonly attach?: readonly string[] | undefined;
+  /** Whether pages may change real clusters. */
+  readonly write: boolean;
+  /** Certificate files and credentials for that cluster. */
+  readonly access?: AccessArguments | undefined;
+}
+
+export type Arguments =
+  | { readonly type: 'help' | 'version' }
+  | HeadlessArguments
+  | SiteArguments
+  | { readonly type: 'error'; readonly message: string };
+
+const HEADLESS = {
+  seed: { type: 'string' },
+  nodes: { type: 'string' },
+  profile: { type: 'string' },
+  'enable-v2': { type: 'boolean' },
+  trace: { type: 'string' },
+  save: { type: 'string' },
+} as const;
+/** Named as in etcdctl. */
+const ACCESS = {
+  cacert: { type: 'string' },
+  cert: { type: 'string' },
+  key: { type: 'string' },
+  user: { type: 'string' },
+  password: { type: 'string' },
+} as const;
+const SITE = {
+  port: { type: 'string' },
+  host: { type: 'string' },
+  'no-open': { type: 'boolean' },
+  attach: { type: 'string' },
+  write: { type: 'boolean' },
+  ...ACCESS,
+} as const;
+/** Loopback addresses. */
+const LOCAL = ['127.0.0.1', 'localhost', '::1'];
+const OPTIONS = {
+  headless: { type: 'boolean' },
+  help: { type: 'boolean', short: 'h' },
+  version: { type: 'boolean' },
+  'client-port': { type: 'string' },
+  ...HEADLESS,
+  ...SITE,
+} as const satisfies ParseArgsConfig['options'];
+
+const NODES_MAX = 9;
+const CLIENT_PORT_MAX = 64_000;
+const PORT_MAX = 65_535;
+
+class UsageError extends Error {}
+
+function whole(name: string, text: string | undefined, min: number, max: number): number | undefined {
+  if (text === undefined) return undefined;
+  const value = /^\d{1,16}$/.test(text) ? Number(text) : NaN;
+  if (!(value >= min && value <= max)) throw new UsageError(`--${name}: a whole number from ${min} to ${max}, not ${JSON.stringify(text)}`);
+  return value;
+}
+
+/** Reads a flag or its ETCDCTL_ variable. As in etcdctl, an empty variable counts as unset. */
+function flagOrVariable(name: keyof AccessArguments, flags: AccessArguments, env: Environment): string | undefined {
+  const variable = `ETCDCTL_${name.toUpperCase()}`;
+  const [flag, inherited] = [flags[name], env[variable] === '' ? undefined : env[variable]];
+  if (flag === '') throw new UsageError(`--${name} must not be empty`);
+  if (flag !== undefined && inherited !== undefined && flag !== inherited)
+    throw new UsageError(`--${name} conflicts with ${variable}. Remove the flag or unset the variable.`);
+  return flag ?? inherited;
+}
+
+function accessOf(flags: AccessArguments, env: Environment): AccessArguments {
+  const read = (name: keyof AccessArguments): string | undefined => flagOrVariable(name, flags, env);
+  const files = { cacert: read('cacert'), cert: read('cert'), key: read('key') };
+  if ((files.cert === undefined) !== (files.key === undefined)) throw new UsageError('--cert and --key need each other');
+  const [user, password] = [read('user'), read('password')];
+  if (user === undefined) {
+    if (flags.password !== undefined) throw new UsageError('--password needs --user');
+    return files;
+  }
+  // As in etcdctl, a separate password makes any colon part of the name.
+  if (password !== undefined) return { ...files, user, password };
+  const [, name, inline] = /^([^:]+):(.+)$/s.exec(user) ?? [];
+  if (name === undefined) throw new UsageError('--user needs a name and a password. Set ETCDCTL_PASSWORD, or use NAME:PASSWORD.');
+  return { ...files, user: name, password: inline };
+}
+
+function attachOf(text: string, flags: AccessArguments, env: Environment): Pick<SiteArguments, 'attach' | 'access'> {
+  const access = accessOf(flags, env);
+  const requiresTls = /^(?:0|f|false)$/i.test(env['ETCDCTL_INSECURE_TRANSPORT'] ?? '');
+  try {
+    return { attach: readEndpoints(text, { ca: access.cacert, cert: access.cert, key: access.key, requiresTls }), access };
+  } catch (error) {
+    throw new UsageError(`--attach: ${error instanceof Error ? error.message : String(error)}`);
+  }
+}
+
+/** Reads the words after the command's name. @param env supplies the ETCDCTL_ variables for `--attach` */
+export function readArguments(args: readonly string[], env: Environment = {}): Arguments {
+  const cut = args.indexOf('--');
+  const command = cut === -1 ? [] : args.slice(cut + 1);
+  try {
+    const { values, positionals } = parseArgs({
+      args: cut === -1 ? [...args] : args.slice(0, cut),
+      options: OPTIONS,
+      allowPositionals: true,
+      strict: true,
+    });
+    if (values.help === true) return { type: 'help' };
+    if (values.version === true) return { type: 'version' };
+    const isHeadless = values.headless === true;
+    const misplaced = Object.keys(isHeadless ? SITE : HEADLESS).find((name) => Object.hasOwn(values, name));
+    if (misplaced !== undefined) throw new UsageError(`--${misplaced} ${isHeadless ? 'is nothing for --headless' : 'needs --headless'}`);
+    const clientPort = whole('client-port', values['client-port'], 0, CLIENT_PORT_MAX);
+    if (!isHeadless) {
+      const [extra = command[0]] = positionals;
+      if (extra !== undefined) throw new UsageError(`${JSON.stringify(extra)}: files and commands need --headless`);
+      const host = values.host ?? '127.0.0.1';
+      const { attach, access } = values.attach === undefined ? {} : attachOf(values.attach, values, env);
+      if (attach !== undefined && !LOCAL.includes(host))
+        throw new UsageError('--attach shows a real cluster to this machine alone: leave out --host');
+      const accessFlag = Object.keys(ACCESS).find((name) => Object.hasOwn(values, name));
+      if (attach === undefined && accessFlag !== undefined) throw new UsageError(`--${accessFlag} needs --attach`);
+      return {
+        type: 'site',
+        host,
+        port: whole('port', values.port, 0, PORT_MAX),
+        clientPort,
+        open: values['no-open'] !== true,
+        attach,
+        write: values.write === true,
+        ...(access === undefined ? {} : { access }),
+      };
+    }
+    if (positionals.length > 1) throw new UsageError(`one scenario file, not ${JSON.stringify(positionals[1])} too`);
+    if (cut !== -1 && command.length === 0) throw new UsageError('a command must follow --');
+    const profile = profileOf(values.profile);
+    if (values.profile !== undefined && profile === undefined)
+      throw new UsageError(`--profile: ${PROFILE_CHOICE}, not ${JSON.stringify(values.profile)}`);
+    if (values['enable-v2'] === true && profile === '3.6') throw new UsageError('--enable-v2: etcd 3.6 has no v2 API any more');
+    const cluster = {
+      seed: whole('seed', values.seed, 0, Number.MAX_SAFE_INTEGER),
+      nodes: whole('nodes', values.nodes, 1, NODES_MAX),
+      profile,
+      enableV2: values['enable-v2'],
+      clientPort,
+    };
+    return {
+      type: 'headless',
+      file: positionals[0],
+      cluster: Object.fromEntries(Object.entries(cluster).filter(([, value]) => value !== undefined)),
+      trace: values.trace,
+      save: values.save,
+      command,
+    };
+  } catch (error) {
+    if (error instanceof UsageError || (error instanceof TypeError && 'code' in error)) return { type: 'error', message: error.message };
+    throw error;
+  }
+}
+
+export const USAGE = `Usage:
+  etcd-playground [--port N] [--host ADDRESS] [--no-open]
+      serves the playground on this machine and opens it in the browser; while it is open,
+      its cluster serves etcdctl and programs of your own at 127.0.0.1:2379, 2479, 2579, …
+
+  etcd-playground --attach ENDPOINTS [--write] [--client-port N]
+      shows a real cluster in the same way: its members, leader, indexes, sizes and keys; read only without --write;
+      ENDPOINTS as for etcdctl: http://127.0.0.1:2379,http://127.0.0.1:2479
+
+  etcd-playground --headless [FILE] [-- COMMAND …]
+      an etcd cluster without a browser, for real clients: 127.0.0.1:2379, 2479, 2579, …
+      FILE is a scenario file, whose faults come by the clock; COMMAND runs while the cluster does,
+      and its exit code is that of this command
+
+  --client-port N   port of the first member for clients (2379), each further one 100 higher;
+                    0 takes free ones, as a copy of an attached cluster does by default
+
+Page:
+  --port N          port of the page (5170, with npm start 5173; the next free one if it is taken)
+  --host ADDRESS    where the page is served (127.0.0.1: this machine alone)
+  --no-open         do not open the browser
+
+Headless:
+  --seed N          seed of the run (1)
+  --nodes N         members, 1 to 9 (3)
+  --profile V       etcd 3.5, 3.6 or 3.4.23
+  --enable-v2       serve the v2 API too
+  --save FILE       write the run as a scenario file at the end: it plays again without the clients
+  --trace FILE      write the trace
+
+Attached:
+  --write           let pages change real clusters, too: they show each command, and send it when you agree
+  --cacert FILE     trust servers with certificates of this authority
+  --cert FILE, --key FILE
+                    certificate and key to show to servers
+  --user NAME[:PASSWORD], --password PASSWORD
+                    authenticate as NAME
+  ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY, ETCDCTL_USER and ETCDCTL_PASSWORD can replace these flags.
+
+  --help, --version
+`;

@@ -1,0 +1,264 @@
+import { createServer as createPlain, type RequestListener } from 'node:http';
+import { createServer, type AddressInfo } from 'node:net';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+
+import { fromUtf8, utf8 } from '#base/bytes.ts';
+import { ATTACH_PATH, ATTACHED_PATH, readWithBytes, textWithBytes, type AttachAnswer, type RealCluster } from '#protocol/attached.ts';
+import { readEndpoints } from '#runtime/remote/endpoints.ts';
+import { readArguments } from '#node/server/arguments.ts';
+import { AttachedAnswers } from '#node/server/attach/page-answers.ts';
+import { readData } from '#runtime/remote/read-data.ts';
+import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import { readerFrom } from '#node/server/attach/gateway.ts';
+import { ETCD_RELEASES } from '#node/server/testing/etcd-releases.ts';
+import { startEtcd } from '#node/server/testing/real-etcd.ts';
+import { skipIfMissing } from '#base/testing/skip.ts';
+
+const ALL = Uint8Array.of(0);
+const NO_END = new Uint8Array(0);
+const ends: (() => unknown)[] = [];
+afterEach(async () => {
+  for (const end of ends.splice(0).toReversed()) await end();
+});
+
+/** A server that is no etcd. */
+async function serve(answer: RequestListener): Promise<string> {
+  const server = createPlain(answer);
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  ends.push(() => new Promise((resolve) => server.close(resolve)));
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`; // it listens at a port
+}
+
+const post = async (url: string, body: unknown): Promise<unknown> =>
+  (await fetch(url, { method: 'POST', body: JSON.stringify(body) })).json();
+const base64 = (text: string): string => Buffer.from(text).toString('base64');
+
+async function lookUntil(reader: RealClusterReader, holds: (cluster: RealCluster) => boolean): Promise<RealCluster> {
+  for (;;) {
+    const cluster = await reader.look();
+    if (holds(cluster)) return cluster;
+    await new Promise((resolve) => setTimeout(resolve, 100));
+  }
+}
+
+describe('endpoints', () => {
+  it('are read as etcdctl reads them', () => {
+    expect(readArguments(['--attach', 'http://10.0.0.5:2379/, b:2479,b:2479,https://[::1]:1'])).toMatchObject({
+      type: 'site',
+      attach: ['http://10.0.0.5:2379', 'http://b:2479', 'https://[::1]:1'],
+    });
+    expect(readArguments(['--attach', 'a:1', '--client-port', '1'])).toMatchObject({ type: 'site', clientPort: 1 });
+  });
+
+  it.each([
+    [['--attach', ''], '"" is no address'],
+    [['--attach', 'http://a:1,ftp://b'], '"ftp://b" is no address'],
+    [['--attach', 'http://a:1/v3'], '"http://a:1/v3" is no address'],
+    [['--attach', 'http://root:secret@a:1'], 'is no address'],
+    [['--attach', 'a:1', '--host', '0.0.0.0'], 'to this machine alone'],
+    [['--attach', 'a:1', '--headless'], '--attach is nothing for --headless'],
+  ])('that are none are refused: %j', (args, message) => {
+    expect(readArguments(args)).toMatchObject({ type: 'error', message: expect.stringContaining(message) });
+  });
+
+  it('that are no etcd are told apart', async () => {
+    const page = await serve((_request, response) => void response.end('<p>hello'));
+    const old = await serve((request, response) => {
+      if (request.url === '/version') response.end('{"etcdserver":"3.3.25","etcdcluster":"3.3.0"}');
+      else response.writeHead(404).end('404 page not found');
+    });
+    const peers = await serve((request, response) => {
+      if (request.url === '/version') response.end('{"etcdserver":"3.10.1","etcdcluster":"3.10.0"}');
+      else response.writeHead(404).end('404 page not found');
+    });
+    const elsewhere = await serve((_request, response) => void response.writeHead(302, { location: `${page}/` }).end());
+    const rude = createServer((socket) => void socket.destroy());
+    await new Promise<void>((resolve) => rude.listen(0, '127.0.0.1', resolve));
+    const rudePort = (rude.address() as AddressInfo).port; // as above
+    const urls = [
+      page,
+      old,
+      peers,
+      elsewhere,
+      `http://127.0.0.1:${rudePort}`,
+      `https://127.0.0.1:${rudePort}`,
+      page.replace('http', 'https'),
+    ];
+    const { endpoints, members, id } = await readerFrom(urls).look();
+    await new Promise((resolve) => rude.close(resolve));
+    expect(endpoints.map(({ trouble }) => trouble?.kind)).toEqual([
+      'not-etcd',
+      'too-old',
+      'no-gateway',
+      'not-etcd',
+      'wants-tls',
+      'has-no-tls',
+      'has-no-tls',
+    ]);
+    expect([members, id]).toEqual([[], '']);
+    const gone = await readerFrom([`http://127.0.0.1:${rudePort}`]).look();
+    expect(gone.endpoints[0]?.trouble?.kind).toBe('refused');
+  });
+});
+
+describe('the page of a real cluster', () => {
+  const ask = async (url: string, headers: Readonly<Record<string, string>>, body = '{"type":"look"}') => {
+    const response = await fetch(url, { method: 'POST', headers, body });
+    return [response.status, await response.text()] as const;
+  };
+
+  it('is answered if it has the secret, and is of this server', async () => {
+    const answers = new AttachedAnswers();
+    const secret = answers.add(readerFrom([]));
+    const site = await serve((request, response) => {
+      if (!answers.answer(request, response)) response.writeHead(404).end('no');
+    });
+    const address = `${site}${ATTACHED_PATH}?secret=${secret}`;
+    const nothing = { mayWrite: false, id: '', members: [], endpoints: [] };
+    expect(await ask(address, { origin: site })).toEqual([200, JSON.stringify(nothing)]);
+    expect(await ask(address, { origin: 'http://elsewhere.example' })).toEqual([403, 'only the page of this server may ask for this\n']);
+    expect(await ask(`${site}${ATTACHED_PATH}?secret=${'0'.repeat(32)}`, { origin: site })).toEqual([
+      403,
+      'the secret is not that of the printed address\n',
+    ]);
+    for (const body of ['', 'x', '{"type":"put"}', '{"type":"range","member":"1","key":"a","rangeEnd":"","limit":1,"revision":0}'])
+      expect(await ask(address, { origin: site }, body)).toEqual([400, 'not understood\n']);
+    expect(await ask(address, { origin: site }, `"${'x'.repeat(1024 * 1024)}"`)).toEqual([400, 'not understood\n']);
+  });
+
+  it('is given to a page with the secret of the printed address that names a cluster', async () => {
+    const answers = new AttachedAnswers({ secret: 'known', readerOf: ({ endpoints }) => readerFrom(readEndpoints(endpoints)) });
+    const site = await serve((request, response) => {
+      if (!answers.answer(request, response)) response.writeHead(404).end('no');
+    });
+    const query = { endpoints: 'http://127.0.0.1:1', user: '', password: '', ca: '', cert: '', key: '' };
+    const attach = (secret: string, body: object) => ask(`${site}${ATTACH_PATH}?secret=${secret}`, { origin: site }, JSON.stringify(body));
+    expect((await attach('other', query))[0]).toBe(403);
+    expect(await attach('known', {})).toEqual([400, 'not understood\n']);
+    const refused = JSON.parse((await attach('known', { ...query, endpoints: 'ftp://a' }))[1]) as AttachAnswer;
+    expect(refused).toMatchObject({ type: 'error', problem: 'address' });
+    const unencrypted = JSON.parse((await attach('known', { ...query, ca: 'a certificate' }))[1]) as AttachAnswer;
+    expect(unencrypted).toMatchObject({ type: 'error', problem: 'address', detail: expect.stringContaining('is unencrypted') });
+    const given = JSON.parse((await attach('known', query))[1]) as AttachAnswer;
+    if (given.type !== 'ok') throw new Error(given.problem);
+    const [status, text] = await ask(`${site}${ATTACHED_PATH}?secret=${given.secret}`, { origin: site });
+    expect([status, text]).toEqual([200, expect.stringContaining('"kind":"refused"')]);
+    // The one secret opens nothing of the other.
+    expect((await ask(`${site}${ATTACHED_PATH}?secret=known`, { origin: site }))[0]).toBe(403);
+  });
+
+  it('gets bytes as they are', () => {
+    const data = { a: [Uint8Array.of(0, 255)], b: 'c' };
+    expect(readWithBytes(textWithBytes(data))).toEqual(data);
+  });
+});
+
+for (const release of ETCD_RELEASES)
+  describe(`a real cluster: ${release.title}`, () => {
+    beforeEach((context) => skipIfMissing(context, release));
+
+    it('tells of its members, and who does not answer; looking changes nothing', async () => {
+      const etcd = await startEtcd(3, [], release.program);
+      ends.push(etcd.stop);
+      const [one = '', two = '', three = ''] = etcd.endpoints;
+      const reader = readerFrom([one, two]);
+      const led = ({ members }: RealCluster): boolean => members.filter(({ status }) => (status?.leader ?? '') !== '').length === 2;
+      await lookUntil(reader, led);
+      await post(`${one}/v3/kv/put`, { key: base64('a'), value: base64('b') });
+      const { members, endpoints } = await lookUntil(
+        reader,
+        ({ members: all }) => all.filter((each) => each.status?.revision === 2).length === 2,
+      );
+      expect(members.map(({ name }) => name)).toEqual(['real-1', 'real-2', 'real-3']);
+      expect(endpoints.map(({ trouble }) => trouble)).toEqual([undefined, undefined]);
+      const member = (name: string) => members.find((each) => each.name === name);
+      expect(member('real-1')?.status).toMatchObject({ version: expect.stringMatching(/^3\./), revision: 2, quota: 2_147_483_648 });
+      expect(member('real-1')?.endpoints).toEqual([one]);
+      // It was not given, and so is not asked.
+      expect(member('real-3')).toMatchObject({ status: undefined, endpoints: [], clientUrls: [three] });
+      const indexes = (cluster: RealCluster) => cluster.members.map(({ status }) => status?.index);
+      const before = indexes(await reader.look());
+      for (let i = 0; i < 5; i++) await reader.look();
+      expect(indexes(await reader.look())).toEqual(before);
+
+      await etcd.kill(1);
+      const after = await reader.look();
+      expect(after.endpoints[1]).toEqual({ url: two, id: member('real-2')?.id, trouble: { kind: 'refused', detail: expect.any(String) } });
+      expect(after.members.find(({ name }) => name === 'real-2')).toMatchObject({ status: undefined, endpoints: [two] });
+    });
+
+    it('gives its keys, and the versions of one', async () => {
+      const etcd = await startEtcd(1, [], release.program);
+      ends.push(etcd.stop);
+      const [url = ''] = etcd.endpoints;
+      const reader = readerFrom([url]);
+      const { members } = await lookUntil(reader, (cluster) => (cluster.members[0]?.status?.leader ?? '') !== '');
+      const member = members[0]?.id ?? '';
+      for (const value of ['1', '2', '3']) await post(`${url}/v3/kv/put`, { key: base64('é'), value: base64(value) });
+      await post(`${url}/v3/kv/put`, { key: 'AP8=', value: base64('x'.repeat(100_000)) });
+      const found = await readData(reader, { type: 'range', member, key: ALL, rangeEnd: ALL, revision: 0, limit: 10 });
+      expect(found).toMatchObject({ type: 'range', error: undefined, revision: 5, count: 2 });
+      if (found.type !== 'range') throw new Error(found.type);
+      expect(found.keys.map(({ key, size, version, modRevision }) => [...key, size, version, modRevision])).toEqual([
+        [0, 255, 100_000, 1, 5],
+        [...utf8('é'), 1, 3, 4],
+      ]);
+      expect(found.keys[0]?.value.length).toBe(64 * 1024);
+
+      const changes = async (limit: number) => {
+        const read = await readData(reader, { type: 'changes', member, key: utf8('é'), rangeEnd: NO_END, before: 0, limit });
+        if (read.type !== 'changes') throw new Error(read.type);
+        const values = read.changes.map(({ value, before }) => [fromUtf8(value), before === undefined ? undefined : fromUtf8(before)]);
+        return [read.more, values];
+      };
+      expect(await changes(9)).toEqual([
+        false,
+        [
+          ['3', '2'],
+          ['2', '1'],
+          ['1', undefined],
+        ],
+      ]);
+      expect(await changes(1)).toEqual([true, [['3', '2']]]);
+      await post(`${url}/v3/kv/compaction`, { revision: '3' });
+      expect(await changes(9)).toEqual([
+        false,
+        [
+          ['3', '2'],
+          ['2', undefined],
+        ],
+      ]);
+
+      // With users, etcd says what is missing in its own words.
+      for (const [path, body] of [
+        ['user/add', { name: 'root', password: 'p' }],
+        ['role/add', { name: 'root' }],
+        ['user/grant', { user: 'root', role: 'root' }],
+        ['enable', {}],
+      ] as const)
+        await post(`${url}/v3/auth/${path}`, body);
+      const refused = await readData(reader, { type: 'range', member, key: ALL, rangeEnd: ALL, revision: 0, limit: 10 });
+      expect(refused.error).toBe('etcdserver: user name is empty');
+      // Newer ones tell nobody else their status either.
+      const { members: known, endpoints } = await reader.look();
+      expect(known[0]?.name ?? endpoints[0]?.trouble?.detail).toMatch(/^real-1$|^etcdserver: user name is empty$/);
+    });
+
+    it('tells of a learner, and of an alarm', async () => {
+      const etcd = await startEtcd(1, ['--quota-backend-bytes=100000'], release.program);
+      ends.push(etcd.stop);
+      const [url = ''] = etcd.endpoints;
+      const reader = readerFrom([url]);
+      await lookUntil(reader, (cluster) => (cluster.members[0]?.status?.leader ?? '') !== '');
+      // Its database grows when it is written, which is only after a while: fast writes alone do not fill it.
+      const value = base64('x'.repeat(50_000));
+      while (!JSON.stringify(await post(`${url}/v3/kv/put`, { key: base64('a'), value })).includes('space exceeded'))
+        await new Promise((resolve) => setTimeout(resolve, 20));
+      await post(`${url}/v3/cluster/member/add`, { peerURLs: ['http://127.0.0.1:1'], isLearner: true });
+      const { members } = await lookUntil(reader, ({ members: all }) => all.some(({ alarms }) => alarms.length > 0));
+      expect(members.map(({ name, isLearner, alarms }) => [name, isLearner, alarms])).toEqual([
+        ['', true, []],
+        ['real-1', false, ['NOSPACE']],
+      ]);
+    });
+  });

@@ -1,0 +1,137 @@
+/**
+ * One TCP connection of an outside client: forwards its calls, gRPC or HTTP, to the simulated cluster and the responses
+ * back.
+ */
+
+import { Code } from '#etcd/api/errors.ts';
+import type { CallEvent } from '#terminal/program.ts';
+import type { Bytes } from '#base/bytes.ts';
+import type { OutsideConnection, OutsideListener } from '#sim/outside/clients.ts';
+import type { OutsideInput } from '#sim/outside/input.ts';
+
+/** The simulated cluster behind the ports: in this process, or in a tab. */
+export interface Backend {
+  connect(about: OutsideConnection, listener: OutsideListener): BackendConnection;
+  /** The longest request that a member takes, in bytes. */
+  readonly requestBytesMax: () => number;
+}
+
+export interface BackendConnection {
+  send(input: OutsideInput): void;
+  close(): void;
+  /** Whether responses are held back, because the client is frozen or cut off. */
+  readonly isSilent: () => boolean;
+}
+
+type WithoutCall<T> = T extends unknown ? Omit<T, 'call'> : never;
+
+/** The client's side of an open call. */
+export interface Call {
+  message(body: Bytes): void;
+  halfClose(): void;
+  /** Flow control: so many bytes of the response have been written to the client. */
+  take(bytes: number): void;
+  cancel(): void;
+}
+
+/** Written bytes are reported to the member in batches of a quarter of HTTP/2's window. */
+const WINDOW_UPDATE_BYTES = 65_535 >> 2;
+/** Open calls of one connection; a further one is refused. */
+export const CALLS_MAX = 100_000;
+/** A refused connection stays open this long, so that the client reads the reason before it reconnects. */
+const CLOSE_REFUSED_MILLIS = 1000;
+
+const ignore = (): void => undefined;
+const REFUSED_CALL: Call = { message: ignore, halfClose: ignore, take: ignore, cancel: ignore };
+const refusalEvent = (reason: string): CallEvent => ({ type: 'end', code: Code.ResourceExhausted, message: `etcd-playground: ${reason}` });
+
+/** Mutable; ends with its TCP connection. */
+export class Connection {
+  readonly #backend: Backend;
+  readonly #about: Omit<OutsideConnection, 'agent'>;
+  readonly #disconnect: () => void;
+  #upstream: BackendConnection | undefined;
+  #refusal: string | undefined;
+  #closeTimer: NodeJS.Timeout | undefined;
+  #next = 1;
+  readonly #calls = new Map<number, (event: CallEvent) => void>();
+
+  /** @param disconnect ends the TCP connection */
+  constructor(backend: Backend, about: Omit<OutsideConnection, 'agent'>, disconnect: () => void) {
+    this.#backend = backend;
+    this.#about = about;
+    this.#disconnect = disconnect;
+  }
+
+  get requestBytesMax(): number {
+    return this.#backend.requestBytesMax();
+  }
+
+  get isSilent(): boolean {
+    return this.#refusal === undefined && (this.#upstream?.isSilent() ?? false);
+  }
+
+  /** @param receive gets the events of the response; the last is `end`, or the last `http-body` */
+  open(agent: string, input: WithoutCall<Extract<OutsideInput, { do: 'call' | 'http' }>>, receive: (event: CallEvent) => void): Call {
+    const refusal = this.#refusal ?? (this.#calls.size >= CALLS_MAX ? `a connection has at most ${CALLS_MAX} open calls` : undefined);
+    if (refusal !== undefined) {
+      receive(refusalEvent(refusal));
+      if (this.#refusal !== undefined) this.#closeSoon();
+      return REFUSED_CALL;
+    }
+    const upstream = (this.#upstream ??= this.#backend.connect({ ...this.#about, agent }, this.#listener));
+    const call = this.#next++;
+    this.#calls.set(call, receive);
+    upstream.send({ ...input, call });
+    const send = (more: OutsideInput): void => {
+      if (this.#calls.has(call)) upstream.send(more);
+    };
+    let taken = 0;
+    return {
+      message: (body) => send({ do: 'message', call, body }),
+      halfClose: () => send({ do: 'half-close', call }),
+      take: (bytes) => {
+        taken += bytes;
+        if (taken < WINDOW_UPDATE_BYTES) return;
+        send({ do: 'take', call, bytes: taken });
+        taken = 0;
+      },
+      cancel: () => {
+        send({ do: 'cancel', call });
+        this.#calls.delete(call);
+      },
+    };
+  }
+
+  /** A limit is reached: open and later calls fail with the reason, and then the connection is closed. */
+  refuse(reason: string): void {
+    this.#refusal = reason;
+    const open = [...this.#calls.values()];
+    this.#calls.clear();
+    for (const receive of open) receive(refusalEvent(reason));
+    if (open.length > 0) this.#closeSoon();
+  }
+
+  #closeSoon(): void {
+    this.#closeTimer ??= setTimeout(this.#disconnect, CLOSE_REFUSED_MILLIS);
+  }
+
+  readonly #listener: OutsideListener = {
+    call: (call, event) => {
+      const receive = this.#calls.get(call);
+      if (receive === undefined) return;
+      // The member's process has ended.
+      if (event.type === 'refused' || event.type === 'broken') return this.#disconnect();
+      if (event.type === 'end' || (event.type === 'http-body' && event.last)) this.#calls.delete(call);
+      receive(event);
+    },
+    ended: (refusal) => (refusal === undefined ? this.#disconnect() : this.refuse(refusal)),
+  };
+
+  /** The TCP connection has ended. */
+  close(): void {
+    clearTimeout(this.#closeTimer);
+    this.#calls.clear();
+    this.#upstream?.close();
+  }
+}

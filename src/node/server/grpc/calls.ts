@@ -1,0 +1,186 @@
+/** gRPC over HTTP/2: one stream as a call, with gRPC's statuses and the texts of its Go server. */
+
+import { goQuote } from '#base/text/go-quote.ts';
+import type { IncomingHttpHeaders, OutgoingHttpHeaders, ServerHttp2Stream } from 'node:http2';
+import { gunzipSync, gzipSync } from 'node:zlib';
+
+import { Code } from '#etcd/api/errors.ts';
+import { methodByPath } from '#etcd/api/rpc.ts';
+import type { CallEvent } from '#terminal/program.ts';
+import { EMPTY_BYTES } from '#base/bytes.ts';
+import type { Call, Connection } from '#node/server/connection.ts';
+import { FrameReader, frameMessage } from '#node/server/grpc/frames.ts';
+import { contentTypeOf, headerText, refuseHeaders, timeoutMillis } from '#node/server/grpc/headers.ts';
+
+/** By how much etcd lets a gRPC message exceed `--max-request-bytes`. */
+const OVERHEAD_BYTES = 512 * 1024;
+/** The longest delay of setTimeout, about 24 days. */
+const TIMER_MILLIS_MAX = 2 ** 31 - 1;
+const GZIP = 'gzip';
+
+/** Percent-encodes a status message for `grpc-message`. */
+export const statusText = (message: string): string =>
+  Array.from(Buffer.from(message), (byte) =>
+    byte >= 0x20 && byte < 0x7f && byte !== 0x25 ? String.fromCharCode(byte) : `%${byte.toString(16).toUpperCase().padStart(2, '0')}`,
+  ).join('');
+
+/** Mutable; lives as long as its stream. */
+export class GrpcCall {
+  readonly #stream: ServerHttp2Stream;
+  readonly #headers: IncomingHttpHeaders;
+  readonly #connection: Connection;
+  readonly #method: string;
+  readonly #isUnary: boolean;
+  #call: Call | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  /** For request and response: Go's server compresses if the client does. */
+  #isGzip = false;
+  /** Further messages of the client are ignored. */
+  #isRequestComplete = false;
+  #isOver = false;
+
+  constructor(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, connection: Connection) {
+    this.#stream = stream;
+    this.#headers = headers;
+    this.#connection = connection;
+    this.#method = headerText(headers, ':path');
+    this.#isUnary = (methodByPath(this.#method)?.kind ?? 'unary') !== 'bidi';
+    stream.on('close', () => this.#close());
+    this.#begin();
+  }
+
+  #begin(): void {
+    const refusal = refuseHeaders(this.#headers);
+    if (refusal !== undefined) return this.#end(refusal.code, refusal.message, refusal.status);
+    const timeout = headerText(this.#headers, 'grpc-timeout');
+    const millis = timeout === '' ? undefined : timeoutMillis(timeout);
+    // A deadline below a millisecond has already passed.
+    if (millis !== undefined && millis < 1) return this.#end(Code.DeadlineExceeded, 'context deadline exceeded');
+    if (millis !== undefined)
+      this.#timer = setTimeout(() => this.#end(Code.DeadlineExceeded, 'context deadline exceeded'), Math.min(millis, TIMER_MILLIS_MAX));
+    const encoding = headerText(this.#headers, 'grpc-encoding');
+    if (encoding !== '' && encoding !== 'identity' && encoding !== GZIP)
+      return this.#end(Code.Unimplemented, `grpc: Decompressor is not installed for grpc-encoding ${goQuote(encoding)}`);
+    this.#isGzip = encoding === GZIP;
+    this.#read();
+    // A stream is opened even without a message, since it may be refused for lack of a leader. Usually the first
+    // message arrives before this runs.
+    if (!this.#isUnary)
+      setImmediate(() => {
+        if (this.#call === undefined && !this.#isOver) this.#open(EMPTY_BYTES, true);
+      });
+  }
+
+  #read(): void {
+    const max = this.#connection.requestBytesMax + OVERHEAD_BYTES;
+    const frames = new FrameReader(max);
+    this.#stream.on('data', (data: Buffer) => {
+      if (this.#isOver || this.#isRequestComplete) return;
+      for (const frame of frames.add(data)) {
+        if (frame.type === 'too-long')
+          this.#end(Code.ResourceExhausted, `grpc: received message larger than max (${frame.bytes} vs. ${max})`);
+        else if (frame.flag > 1) this.#end(Code.Internal, `grpc: received unexpected payload format ${frame.flag}`);
+        else if (frame.flag === 0) this.#message(frame.body);
+        else this.#compressed(frame.body, max);
+        if (this.#isOver || this.#isRequestComplete) return;
+      }
+    });
+    this.#stream.on('end', () => {
+      if (this.#isOver || this.#isRequestComplete) return;
+      if (frames.hasPartialMessage) this.#end(Code.Unknown, 'unexpected EOF');
+      else if (this.#call === undefined) this.#open(EMPTY_BYTES, false);
+      else this.#call.halfClose();
+    });
+  }
+
+  #compressed(body: Buffer, max: number): void {
+    if (!this.#isGzip) return this.#end(Code.Internal, 'grpc: compressed flag set with identity or empty encoding');
+    try {
+      this.#message(gunzipSync(body, { maxOutputLength: max }));
+    } catch (error) {
+      if (!(error instanceof Error && 'code' in error)) throw error; // not zlib's
+      if (error.code === 'ERR_BUFFER_TOO_LARGE')
+        this.#end(Code.ResourceExhausted, `grpc: received message after decompression larger than max ${max}`);
+      else this.#end(Code.Internal, `grpc: failed to decompress the received message: ${error.message}`);
+    }
+  }
+
+  #message(body: Buffer): void {
+    if (this.#call === undefined) {
+      // A message with only default values is empty, and still counts in a stream.
+      const call = this.#open(body, !this.#isUnary);
+      if (this.#isUnary) this.#isRequestComplete = true;
+      else if (body.length === 0) call.message(body);
+    } else this.#call.message(body);
+  }
+
+  #open(body: Uint8Array, isOpen: boolean): Call {
+    const token = headerText(this.#headers, 'token') || headerText(this.#headers, 'authorization');
+    return (this.#call = this.#connection.open(
+      headerText(this.#headers, 'user-agent'),
+      {
+        do: 'call',
+        method: this.#method,
+        body,
+        ...(isOpen ? { open: true } : {}),
+        ...(token === '' ? {} : { token }),
+        ...(headerText(this.#headers, 'hasleader') === 'true' ? { requireLeader: true } : {}),
+      },
+      (event) => this.#receive(event),
+    ));
+  }
+
+  #receive(event: CallEvent): void {
+    if (event.type === 'end') {
+      this.#call = undefined;
+      this.#end(event.code, event.message);
+      return;
+    }
+    if (event.type !== 'message' || this.#isOver || this.#stream.destroyed) return;
+    if (!this.#stream.headersSent) {
+      const encoding = this.#isGzip ? { 'grpc-encoding': GZIP } : {};
+      this.#stream.respond({ ...this.#head(200), ...encoding }, { waitForTrailers: true });
+    }
+    const { length } = event.body;
+    const frame = this.#isGzip ? frameMessage(gzipSync(event.body), true) : frameMessage(event.body);
+    this.#stream.write(frame, () => this.#call?.take(length));
+  }
+
+  #head(status: number): OutgoingHttpHeaders {
+    return { ':status': status, 'content-type': contentTypeOf(this.#headers) };
+  }
+
+  /** Answers with a status, and gives up the call if it is still open. */
+  #end(code: number, message: string, httpStatus = 200): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    clearTimeout(this.#timer);
+    this.#call?.cancel();
+    this.#call = undefined;
+    if (this.#stream.destroyed) return;
+    const status = { 'grpc-status': code, 'grpc-message': statusText(message) };
+    // Resets the stream if the client has not ended its side.
+    const closeStream = (): void =>
+      void setImmediate(() => {
+        if (!this.#stream.readableEnded) this.#stream.close();
+      });
+    if (this.#stream.headersSent) {
+      this.#stream.on('wantTrailers', () => {
+        this.#stream.sendTrailers(status);
+        closeStream();
+      });
+      this.#stream.end();
+    } else {
+      this.#stream.respond({ ...this.#head(httpStatus), ...status }, { endStream: true });
+      closeStream();
+    }
+    this.#stream.resume(); // discards further input
+  }
+
+  #close(): void {
+    this.#isOver = true;
+    clearTimeout(this.#timer);
+    this.#call?.cancel();
+    this.#call = undefined;
+  }
+}

@@ -1,0 +1,57 @@
+/** What the headers of a gRPC call say, and what is wrong with them, in the words of Go's server. */
+
+import { goQuote } from '#base/text/go-quote.ts';
+import type { IncomingHttpHeaders } from 'node:http2';
+
+import { Code } from '#etcd/api/errors.ts';
+
+const HOUR = 3_600_000;
+const UNIT_MILLIS: Readonly<Record<string, number>> = { H: HOUR, M: 60_000, S: 1000, m: 1, u: 1e-3, n: 1e-6 };
+
+/** The header `grpc-timeout` in milliseconds; undefined if it is none. */
+export function timeoutMillis(text: string): number | undefined {
+  const match = /^(\d{1,8})([HMSmun])$/.exec(text);
+  return match === null ? undefined : Number(match[1]) * (UNIT_MILLIS[match[2] ?? ''] ?? NaN);
+}
+
+/** What is wrong with a text that {@link timeoutMillis} does not read. */
+function timeoutProblem(text: string): string {
+  const found =
+    text.length < 2 ? 'timeout string is too short' : text.length > 9 ? 'timeout string is too long' : 'timeout unit is not recognized';
+  return `malformed grpc-timeout: transport: ${found}: ${goQuote(text)}`;
+}
+
+export const headerText = (headers: IncomingHttpHeaders, name: string): string => {
+  const value = headers[name];
+  return typeof value === 'string' ? value : (value?.[0] ?? '');
+};
+
+export interface HeaderRefusal {
+  /** Of HTTP. */
+  readonly status: number;
+  readonly code: Code;
+  readonly message: string;
+}
+
+const CONTENT_TYPE = /^application\/grpc($|[+;])/;
+
+/** The response's content type: that of the request, if it is one of gRPC. */
+export const contentTypeOf = (headers: IncomingHttpHeaders): string => {
+  const type = headerText(headers, 'content-type');
+  return CONTENT_TYPE.test(type) ? type : 'application/grpc';
+};
+
+/** Why the headers are invalid; undefined if they are valid. */
+export function refuseHeaders(headers: IncomingHttpHeaders): HeaderRefusal | undefined {
+  const type = headerText(headers, 'content-type');
+  if (!CONTENT_TYPE.test(type))
+    return { status: 415, code: Code.InvalidArgument, message: `invalid gRPC request content-type ${goQuote(type)}` };
+  const method = headerText(headers, ':method');
+  if (method !== 'POST') {
+    const message = `Received a HEADERS frame with :method ${goQuote(method)} which should be POST`;
+    return { status: 405, code: Code.Internal, message };
+  }
+  const timeout = headerText(headers, 'grpc-timeout');
+  if (timeout === '' || timeoutMillis(timeout) !== undefined) return undefined;
+  return { status: 400, code: Code.Internal, message: timeoutProblem(timeout) };
+}

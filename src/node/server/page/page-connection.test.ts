@@ -1,0 +1,177 @@
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { afterEach, describe, expect, it } from 'vitest';
+import { WebSocket } from 'ws';
+
+import { PutRequest, RangeRequest } from '#etcd/api/gen/rpc.ts';
+import { KVService } from '#etcd/api/rpc.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+import { Page } from '#runtime/testing/test-page.ts';
+import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
+import { freeClientPort } from '#node/server/ports/free-ports.ts';
+import { serveSite } from '#node/server/page/site.ts';
+import { refusalOf } from '#node/server/page/access.ts';
+import { PageConnection } from '#node/server/page/page-connection.ts';
+import { GrpcClient } from '#node/server/testing/grpc-client.ts';
+import { textFromTab } from '#sim/outside/wire.ts';
+
+const SECRET = 'a'.repeat(32);
+const ends: (() => unknown)[] = [];
+afterEach(async () => {
+  for (const end of ends.splice(0).toReversed()) await end();
+});
+
+/** A server, and a way to wait for the ports that it tells of. */
+async function serve(clientPort = 1) {
+  const told: (readonly number[])[] = [];
+  const failed: number[] = [];
+  const refused: number[] = [];
+  const connection = new PageConnection(
+    {
+      opened: (ports) => void told.push(ports),
+      failed: (port) => void failed.push(port),
+      refused: (ports) => void refused.push(...ports),
+    },
+    clientPort,
+  );
+  const site = await serveSite(
+    () => ({ serve: (_request, response) => void response.end() }),
+    '127.0.0.1',
+    0,
+    (...asked) => connection.upgrade(...asked),
+  );
+  ends.push(async () => {
+    await connection.close();
+    await site.close();
+  });
+  return { site, told, failed, refused, secret: connection.secret };
+}
+
+const dial = (port: number, secret: string, origin = `http://127.0.0.1:${port}`): WebSocket => {
+  const socket = new WebSocket(`ws://127.0.0.1:${port}/clients?secret=${secret}`, { origin });
+  ends.push(() => socket.terminate());
+  return socket;
+};
+
+const until = async (holds: () => boolean): Promise<void> => {
+  while (!holds()) await new Promise((resolve) => setTimeout(resolve, 5));
+};
+
+/** A tab whose cluster has ports of its own; its time passes by itself. */
+async function tab(port: number, secret: string, clientPort: number) {
+  const page = await new Page(new FakeStorage()).boot();
+  let isOver = false;
+  const passing = page.tab.passUntil(() => isOver, Infinity);
+  ends.push(() => {
+    isOver = true;
+    return passing;
+  });
+  const socket = dial(port, secret);
+  socket.on('open', () => void page.conductor.serveOutside((text) => socket.send(text), clientPort));
+  socket.on('message', (data: Buffer) => void page.conductor.hearOutside(data.toString()));
+  return { page, socket };
+}
+
+const client = (port: number): GrpcClient => {
+  const made = new GrpcClient(`http://127.0.0.1:${port}`);
+  ends.push(() => made.close());
+  return made;
+};
+const put = { ...PutRequest.decode(EMPTY_BYTES), key: utf8('a'), value: utf8('b') };
+const get = { ...RangeRequest.decode(EMPTY_BYTES), key: utf8('a') };
+
+describe('a cluster in a tab', () => {
+  it('serves programs of this machine, which are clients of its run', async () => {
+    const port = await freeClientPort(3);
+    const { site, told, secret } = await serve(port);
+    const { page, socket } = await tab(site.port, secret, port);
+    await until(() => told.length === 1);
+    expect(told).toEqual([[port, port + 100, port + 200]]);
+    expect((await client(port).ask(KVService.Put, put, { 'user-agent': 'tool/1' })).status).toBe(0);
+    const read = await client(port + 100).ask(KVService.Range, get);
+    expect(read.messages.map(({ kvs }) => kvs.map(({ value }) => fromUtf8(value)))).toEqual([['b']]);
+    await until(() => page.frame.clients.some(({ name }) => name === 'tool-1'));
+    expect(page.frame.pace).toEqual({ type: 'fixed', rate: 1 });
+    expect(await page.isReproducible()).toBe(true);
+
+    // Who asks while time stands gets the answer when it goes on.
+    await page.conductor.pause();
+    const waiting = client(port).ask(KVService.Range, get);
+    await until(() => page.notices.some(({ type }) => type === 'clients-wait'));
+    await page.conductor.play();
+    expect((await waiting).status).toBe(0);
+
+    // In the past the servers are others.
+    const lost = client(port + 100);
+    await lost.ask(KVService.Range, get);
+    await page.conductor.seek(page.frame.now - 100_000);
+    await page.conductor.play();
+    await until(() => lost.session.destroyed);
+
+    socket.close();
+    await until(() => told.length > 1);
+    expect(told.at(-1)).toEqual([]);
+    expect((await client(port).ask(KVService.Range, get)).status).toBe(-1);
+  });
+
+  it('does not offer a port that another program holds, and passes refusals on', async () => {
+    const free = await freeClientPort(2);
+    const taken = createServer().listen(free + 100, '127.0.0.1');
+    ends.push(() => taken.close());
+    await once(taken, 'listening');
+    const { site, told, failed, secret } = await serve(free);
+    const socket = dial(site.port, secret);
+    const places = [free + 100, free].map((port) => ({ port, isFrozen: false }));
+    socket.on('open', () => socket.send(textFromTab([{ tell: 'members', places, silent: [], requestBytesMax: 1000 }])));
+    await until(() => told.length === 1);
+    expect([told, failed]).toEqual([[[free]], [free + 100]]);
+    socket.once('message', () => socket.send(textFromTab([{ tell: 'ended', connection: 1, refusal: 'the run is full' }])));
+    expect(await client(free).ask(KVService.Range, get)).toMatchObject({ status: 8, text: 'etcd-playground: the run is full' });
+  });
+
+  it('opens no port outside of --client-port, whatever the tab asks for', async () => {
+    const [port, other] = [await freeClientPort(9), await freeClientPort(1)];
+    const { site, told, refused, secret } = await serve(port);
+    const socket = dial(site.port, secret);
+    const places = [port, other].map((each) => ({ port: each, isFrozen: false }));
+    socket.on('open', () => socket.send(textFromTab([{ tell: 'members', places, silent: [], requestBytesMax: 1000 }])));
+    await until(() => told.length === 1);
+    expect([told, refused]).toEqual([[[port]], [other]]);
+  });
+
+  it('gives the ports to the newest tab', async () => {
+    const { site, secret } = await serve();
+    const first = dial(site.port, secret);
+    await new Promise((resolve) => first.on('open', resolve));
+    const code = new Promise((resolve) => first.on('close', resolve));
+    dial(site.port, secret);
+    expect(await code).toBe(4001);
+  });
+
+  it('is not reached from other sites', async () => {
+    const { site, secret } = await serve();
+    const refused = (socket: WebSocket): Promise<unknown> =>
+      new Promise((resolve) => {
+        socket.on('unexpected-response', (_request, { statusCode }) => resolve(statusCode));
+        socket.on('error', () => undefined);
+      });
+    expect(await refused(dial(site.port, SECRET))).toBe(403);
+    expect(await refused(dial(site.port, secret, 'http://elsewhere.example'))).toBe(403);
+  });
+
+  it.each([
+    [{ host: '127.0.0.1:80', origin: 'http://127.0.0.1:80' }, `/clients?secret=${SECRET}`, undefined],
+    [{ host: 'localhost:80', origin: 'http://localhost:80' }, `/clients?secret=${SECRET}`, undefined],
+    [{ host: 'elsewhere.example:80', origin: 'http://elsewhere.example:80' }, `/clients?secret=${SECRET}`, 'is not this machine'],
+    [{ host: 'localhost:80', origin: 'http://localhost:81' }, `/clients?secret=${SECRET}`, 'only the page of this server'],
+    [{ host: 'localhost:80' }, `/clients?secret=${SECRET}`, 'only the page of this server'],
+    [{ host: 'localhost:80', origin: 'http://localhost:80' }, `/clients?secret=${SECRET.slice(1)}`, 'the secret is not'],
+    [{ host: 'localhost:80', origin: 'http://localhost:80' }, '//', 'there is nothing here'],
+    [{ host: 'localhost:80', origin: 'http://localhost:80' }, '/clients', 'the secret is not'],
+    [{ host: 'localhost:80', origin: 'http://localhost:80' }, `/other?secret=${SECRET}`, 'there is nothing here'],
+  ])('says why a page is refused: %j %s', (headers, url, message) => {
+    const refusal = refusalOf({ headers, url }, SECRET);
+    if (message === undefined) expect(refusal).toBeUndefined();
+    else expect(refusal?.message).toContain(message);
+  });
+});

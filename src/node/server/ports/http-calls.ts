@@ -1,0 +1,83 @@
+/** Forwards HTTP/1 requests (JSON gateway, v2, health, version, metrics) to a member, and its responses back. */
+
+import type { IncomingMessage, ServerResponse } from 'node:http';
+
+import { Code } from '#etcd/api/errors.ts';
+import type { CallEvent } from '#terminal/program.ts';
+import type { Call, Connection } from '#node/server/connection.ts';
+
+/** Allowance for base64 and field names. */
+const JSON_FACTOR = 1.5;
+const JSON_BYTES = 64 * 1024;
+
+const TRAILER = 'Grpc-Trailer-Content-Type';
+
+/** A request may name the whole address, as one to a proxy does. */
+const AUTHORITY = /^https?:\/\/[^/?]*/i;
+
+/** Node keeps the headers as pairs in one list. */
+const pairsOf = (raw: readonly string[]): readonly (readonly [string, string])[] =>
+  Array.from({ length: raw.length / 2 }, (_, i) => [raw[2 * i] ?? '', raw[2 * i + 1] ?? ''] as const);
+
+/** Forwards a request when its body is complete. */
+export function serveHttp(request: IncomingMessage, response: ServerResponse, connection: Connection): void {
+  const max = Math.ceil(connection.requestBytesMax * JSON_FACTOR) + JSON_BYTES;
+  const parts: Buffer[] = [];
+  let bytes = 0;
+  let call: Call | undefined;
+  response.sendDate = false;
+  // Go's server sends `Connection` only where it differs from the default of the HTTP version.
+  if ((request.httpVersion === '1.0') !== response.shouldKeepAlive) response.removeHeader('connection');
+  request.on('data', (data: Buffer) => {
+    bytes += data.length;
+    if (bytes <= max) parts.push(data);
+  });
+  request.on('end', () => {
+    if (bytes > max) {
+      refuse(response, `grpc: received message larger than max (${bytes} vs. ${max})`);
+      return;
+    }
+    call = connection.open(
+      request.headers['user-agent'] ?? '',
+      {
+        do: 'http',
+        method: request.method ?? 'GET',
+        target: (request.url ?? '').replace(AUTHORITY, '') || '/',
+        headers: pairsOf(request.rawHeaders),
+        body: Buffer.concat(parts),
+      },
+      (event) => respond(response, event, (taken) => call?.take(taken)),
+    );
+  });
+  response.on('error', () => undefined); // a connection that has gone is told by `close`
+  response.on('close', () => {
+    if (!response.writableFinished) call?.cancel();
+  });
+}
+
+function respond(response: ServerResponse, event: CallEvent, take: (bytes: number) => void): void {
+  if (event.type === 'http-head') {
+    response.writeHead(event.status, event.headers.flat());
+    // The only trailer that etcd sends: after a failed call of the gateway.
+    if (event.headers.some(([name, value]) => name === 'Trailer' && value === TRAILER))
+      response.addTrailers({ [TRAILER]: 'application/grpc' });
+    // A v2 watch gets its headers at once. A body that follows immediately is sent together with them.
+    setImmediate(() => {
+      if (!response.writableEnded) response.flushHeaders();
+    });
+  } else if (event.type === 'http-body') {
+    const { body, last } = event;
+    if (body.length > 0) response.write(body, () => take(body.length));
+    if (last) response.end();
+  } else if (event.type === 'end') {
+    // Only a limit ends an HTTP call this way.
+    if (response.headersSent) response.destroy();
+    else refuse(response, event.message);
+  }
+}
+
+/** RESOURCE_EXHAUSTED in the form of the JSON gateway. */
+function refuse(response: ServerResponse, message: string): void {
+  response.writeHead(429, { 'Content-Type': 'application/json' });
+  response.end(JSON.stringify({ error: message, message, code: Code.ResourceExhausted }));
+}

@@ -1,0 +1,139 @@
+/**
+ * The client port of a member on this machine. gRPC and HTTP/1 come on the same port, as with etcd: the first bytes of
+ * a connection tell which it is.
+ */
+
+import { createServer as createHttpServer, type Server as HttpServer, type ServerResponse } from 'node:http';
+import { createServer, type Server, type Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+
+import { Connection, type Backend } from '#node/server/connection.ts';
+import { GatedStream } from '#node/server/ports/gated-stream.ts';
+import { GrpcSession } from '#node/server/grpc/session.ts';
+import { serveHttp } from '#node/server/ports/http-calls.ts';
+
+/** Only this machine reaches a port. */
+const HOST = '127.0.0.1';
+/** Connections of one port; calls on a further one are refused with the reason. */
+const CONNECTIONS_MAX = 10_000;
+/** The kernel lowers this to its own maximum, which is what Go uses. Node's default is 511. */
+const BACKLOG = 65_535;
+/** What HTTP/2 begins with: `PRI * HTTP/2.0`. No method of HTTP/1 does. */
+const HTTP2_PREFIX = 'PRI';
+/** The limit of Go's HTTP server. */
+const HEADERS_BYTES_MAX = 1024 * 1024;
+
+/** etcd answers these even if the client has closed its sending side, as `nc` does. It cancels other requests. */
+const PROBE_PATH = /^\/(version|health|metrics)(\?|$)/;
+
+/** Mutable; open until {@link MemberPort.close}. */
+export class MemberPort {
+  readonly port: number;
+  readonly #server: Server;
+  readonly #http: HttpServer;
+  readonly #backend: Backend;
+  readonly #sockets = new Set<Socket>();
+  /** Connections with output that is held back. */
+  readonly #holding = new Set<GatedStream>();
+  readonly #connectionsMax: number;
+  readonly #byStream = new WeakMap<Duplex, Connection>();
+  /** The response to a connection's latest request, if that was for a {@link PROBE_PATH}. */
+  readonly #probes = new WeakMap<Duplex, ServerResponse>();
+  /** Open connections whose protocol is known. */
+  #served = 0;
+  #isFrozen = false;
+
+  private constructor(port: number, server: Server, backend: Backend, connectionsMax: number) {
+    this.#connectionsMax = connectionsMax;
+    this.port = port;
+    this.#server = server;
+    this.#backend = backend;
+    const options = { keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: 0, maxHeaderSize: HEADERS_BYTES_MAX };
+    this.#http = createHttpServer(options, (request, response) => {
+      const connection = this.#byStream.get(request.socket);
+      if (PROBE_PATH.test(request.url ?? '')) this.#probes.set(request.socket, response);
+      else this.#probes.delete(request.socket);
+      if (connection === undefined) response.destroy();
+      else serveHttp(request, response, connection);
+    });
+    this.#http.maxHeadersCount = 0; // unlimited; by default Node drops headers silently
+    Object.assign(this.#http, { httpAllowHalfOpen: true }); // missing from Node's types
+    server.on('connection', (socket) => this.#accept(socket));
+  }
+
+  /** Opens a port. @throws Error if somebody else has it */
+  static listen(port: number, backend: Backend, connectionsMax = CONNECTIONS_MAX): Promise<MemberPort> {
+    const server = createServer({ noDelay: true, allowHalfOpen: true });
+    // Leaves room for the connections that are being refused; beyond it they are closed at once.
+    server.maxConnections = 2 * connectionsMax;
+    return new Promise((resolve, reject) => {
+      server.once('error', reject);
+      server.listen(port, HOST, BACKLOG, () => {
+        server.off('error', reject);
+        resolve(new MemberPort(port, server, backend, connectionsMax));
+      });
+    });
+  }
+
+  /** Holds back answers where the member is frozen, or a client is frozen or cut off. */
+  update(isFrozen: boolean): void {
+    this.#isFrozen = isFrozen;
+    if (isFrozen) return;
+    const holding = Array.from(this.#holding);
+    this.#holding.clear();
+    for (const stream of holding) stream.flush();
+  }
+
+  /** Refuses connections from now on, and ends those that there are. */
+  close(): Promise<void> {
+    for (const socket of this.#sockets) socket.destroy();
+    return new Promise((resolve) => this.#server.close(() => resolve()));
+  }
+
+  #accept(socket: Socket): void {
+    this.#sockets.add(socket);
+    socket.on('close', () => this.#sockets.delete(socket));
+    socket.on('error', () => socket.destroy());
+    let prefix: Buffer = Buffer.alloc(0);
+    const detectProtocol = (data: Buffer): void => {
+      prefix = Buffer.concat([prefix, data]);
+      if (prefix.length < HTTP2_PREFIX.length && HTTP2_PREFIX.startsWith(prefix.toString('latin1'))) return;
+      socket.off('data', detectProtocol);
+      // etcd closes connections of other protocols, such as TLS, without a response.
+      if (/^[A-Za-z]/.test(prefix.toString('latin1', 0, 1))) this.#serve(socket, prefix);
+      else socket.destroy();
+    };
+    socket.on('data', detectProtocol);
+    socket.on('end', () => {
+      if (prefix.length < HTTP2_PREFIX.length) socket.destroy();
+    });
+  }
+
+  #serve(socket: Socket, prefix: Buffer): void {
+    const isHttp2 = prefix.toString('latin1', 0, HTTP2_PREFIX.length) === HTTP2_PREFIX;
+    const about = { endpoint: `${HOST}:${this.port}`, address: `${socket.remoteAddress ?? HOST}:${socket.remotePort ?? 0}` };
+    const connection = new Connection(this.#backend, about, () => socket.destroy());
+    if (this.#served >= this.#connectionsMax) connection.refuse(`a member has at most ${this.#connectionsMax} connections`);
+    const session = isHttp2 ? new GrpcSession() : undefined;
+    const stream: GatedStream = new GatedStream(socket, prefix, {
+      isSilent: () => this.#isFrozen || connection.isSilent,
+      onHold: () => this.#holding.add(stream),
+      filters: session,
+    });
+    this.#served++;
+    stream.on('error', () => undefined); // `close` follows
+    stream.on('close', () => {
+      this.#served--;
+      this.#holding.delete(stream);
+      connection.close();
+    });
+    if (session !== undefined) return session.serve(stream, connection);
+    this.#byStream.set(stream, connection);
+    this.#http.emit('connection', stream);
+    stream.on('end', () => {
+      const probe = this.#probes.get(stream);
+      if (probe === undefined || probe.writableFinished) stream.end();
+      else probe.once('close', () => stream.end());
+    });
+  }
+}

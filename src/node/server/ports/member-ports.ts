@@ -1,0 +1,74 @@
+/**
+ * The client ports of all members: open while a member has a process, at the addresses that the member tells its
+ * clients.
+ */
+
+import type { MemberPlace } from '#sim/outside/places.ts';
+import type { Backend } from '#node/server/connection.ts';
+import { MemberPort } from '#node/server/ports/member-port.ts';
+
+/** Mutable; open until {@link MemberPorts.close}. */
+export class MemberPorts {
+  readonly #backend: Backend;
+  readonly #failed: (port: number, error: Error) => void;
+  readonly #ports = new Map<number, Promise<MemberPort | undefined>>();
+  readonly #open = new Map<number, MemberPort>();
+  /** Ports that are being closed. */
+  readonly #closing = new Map<number, Promise<void>>();
+  #places: readonly MemberPlace[] = [];
+
+  /** @param failed a port could not be opened */
+  constructor(backend: Backend, failed: (port: number, error: Error) => void) {
+    this.#backend = backend;
+    this.#failed = failed;
+  }
+
+  /** Opens, closes and freezes ports to match the members. */
+  update(places: readonly MemberPlace[]): void {
+    this.#places = places;
+    for (const port of Array.from(this.#ports.keys())) if (!places.some((place) => place.port === port)) void this.#closePort(port);
+    for (const { port, isFrozen } of places) {
+      if (!this.#ports.has(port)) this.#ports.set(port, this.#listen(port));
+      this.#open.get(port)?.update(isFrozen);
+    }
+  }
+
+  /** Resolves when every port is open that is to be, or has failed. @returns the open ones */
+  async opened(): Promise<readonly number[]> {
+    const ports = await Promise.all(this.#ports.values());
+    return ports.flatMap((open) => open?.port ?? []).toSorted((a, b) => a - b);
+  }
+
+  /** Closes all ports and their connections. */
+  async close(): Promise<void> {
+    await Promise.all(Array.from(this.#ports.keys(), (port) => this.#closePort(port)));
+    await Promise.all(this.#closing.values());
+  }
+
+  async #listen(port: number): Promise<MemberPort | undefined> {
+    await this.#closing.get(port);
+    try {
+      const opened = await MemberPort.listen(port, this.#backend);
+      this.#open.set(port, opened);
+      opened.update(this.#places.some((place) => place.port === port && place.isFrozen));
+      return opened;
+    } catch (error) {
+      this.#failed(port, error instanceof Error ? error : new Error(String(error)));
+      return undefined;
+    }
+  }
+
+  #closePort(port: number): Promise<void> {
+    const opening = this.#ports.get(port);
+    this.#ports.delete(port);
+    const open = this.#open.get(port);
+    this.#open.delete(port);
+    // One that is open refuses from this moment on.
+    const closed = (open === undefined ? (opening?.then((later) => later?.close()) ?? Promise.resolve()) : open.close()).then(() => {
+      this.#open.delete(port);
+      if (this.#closing.get(port) === closed) this.#closing.delete(port);
+    });
+    this.#closing.set(port, closed);
+    return closed;
+  }
+}

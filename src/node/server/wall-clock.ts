@@ -1,0 +1,108 @@
+/** Runs a world at the speed of the wall clock, and submits the input of outside clients between instants. */
+
+import type { Steps } from '#sim/hosts/demands.ts';
+import { supplyFor, type ScenarioWatcher } from '#sim/scenario/driver.ts';
+import type { SyncNodeHost } from '#sim/state/node-host.ts';
+import { simTime, type SimTime } from '#base/brand.ts';
+import type { World } from '#sim/world/world.ts';
+
+/** Node's timers are no finer: what is due within it is played at once. */
+const EARLY_MICROS = 1000;
+/** A longer lag is dropped instead of caught up, so virtual time slows down on a slow machine. */
+const LATE_MICROS_MAX = 100_000;
+/** Sockets are served at least this often. */
+const SLICE_MILLIS = 5;
+const WAIT_MILLIS_MAX = 1000;
+
+/** Submits pending input to the world. @returns whether there was any */
+export type SubmitPending = (world: World) => boolean;
+
+/** Mutable; plays one run after the other. */
+export class WallClock {
+  readonly #host: SyncNodeHost;
+  readonly #submitPending: SubmitPending;
+  readonly #watcher: ScenarioWatcher;
+  /** Milliseconds of the process's clock at virtual time 0. */
+  #zero = performance.now();
+  #yielded = performance.now();
+  #wake: (() => void) | undefined;
+  #isWaking = false;
+  #stopped = false;
+
+  constructor(host: SyncNodeHost, submitPending: SubmitPending, watcher: ScenarioWatcher) {
+    this.#host = host;
+    this.#submitPending = submitPending;
+    this.#watcher = watcher;
+  }
+
+  /** Signals pending input. Input of the same turn of the event loop is submitted together. */
+  wake(): void {
+    if (this.#isWaking) return;
+    this.#isWaking = true;
+    setImmediate(() => {
+      this.#isWaking = false;
+      this.#wake?.();
+    });
+  }
+
+  /** Ends {@link WallClock.play} as soon as it can. */
+  stop(): void {
+    this.#stopped = true;
+    this.wake();
+  }
+
+  /** @returns what the steps end with; undefined if they were stopped */
+  async play<T>(steps: Steps<T>): Promise<T | undefined> {
+    for (let next = steps.next(); ;) {
+      if (next.done === true) return next.value;
+      const demand = next.value;
+      if (demand.type === 'reset') this.#zero = performance.now();
+      if (demand.type !== 'pass') {
+        next = steps.next(supplyFor(demand, this.#host, this.#watcher));
+        continue;
+      }
+      const come = await this.#pass(demand.world, demand.until);
+      if (this.#stopped) return undefined;
+      next = steps.next({ type: 'passed', come });
+    }
+  }
+
+  /** Waits until a virtual time has come. @returns false if the world was given something before */
+  async #pass(world: World, until: SimTime): Promise<boolean> {
+    for (;;) {
+      if (this.#stopped) return false;
+      if (performance.now() - this.#yielded > SLICE_MILLIS) await this.#wait(0);
+      let now = this.#now();
+      if (now - until > LATE_MICROS_MAX) {
+        this.#zero += (now - until) / 1000;
+        now = until;
+      }
+      const next = world.nextInstantAt() ?? Infinity;
+      const present = Math.floor(Math.min(until, next, Math.max(now, world.now)));
+      if (present > world.now) world.advanceTo(simTime(present));
+      if (this.#submitPending(world)) return false;
+      if (now + EARLY_MICROS >= until) return true;
+      await this.#wait(Math.min(WAIT_MILLIS_MAX, (until - now) / 1000 - 1));
+    }
+  }
+
+  #now(): number {
+    return (performance.now() - this.#zero) * 1000;
+  }
+
+  /** Yields to the event loop for this long, or until {@link WallClock.wake}. */
+  #wait(millis: number): Promise<void> {
+    return new Promise((resolve) => {
+      const done = (): void => {
+        this.#wake = undefined;
+        this.#yielded = performance.now();
+        clearTimeout(timer);
+        clearImmediate(soon);
+        resolve();
+      };
+      const timer = millis > 0 ? setTimeout(done, millis) : undefined;
+      const soon = millis > 0 ? undefined : setImmediate(done);
+      this.#wake = done;
+    });
+  }
+}

@@ -1,0 +1,94 @@
+/** Bytes as people read them: text where they are text, hex otherwise, JSON laid out. */
+
+import { equalBytes, fromLatin1, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { hexEscapes } from '#base/text/byte-escapes.ts';
+import { inSingleQuotes } from '#base/text/shell-quote.ts';
+import { prefixEnd } from '#protocol/data/data.ts';
+
+function isControl(text: string): boolean {
+  for (let i = 0; i < text.length; i++) {
+    const c = text.charCodeAt(i);
+    if ((c < 0x20 && c !== 0x0a && c !== 0x09) || c === 0x7f) return true;
+  }
+  return false;
+}
+
+/** The text of bytes that are one; undefined if they are not UTF-8, or hold control characters. */
+export function textOf(bytes: Bytes): string | undefined {
+  const text = textOfBytes(bytes);
+  return /\p{Cs}/u.test(text) || isControl(text) ? undefined : text;
+}
+
+/** Text as it is; other bytes as `\xNN`. */
+export function showBytes(bytes: Bytes): string {
+  return (
+    textOf(bytes) ??
+    Array.from(bytes, (b) => (b >= 0x20 && b < 0x7f ? String.fromCharCode(b) : `\\x${b.toString(16).padStart(2, '0')}`)).join('')
+  );
+}
+
+/** On one line, for a row of a list. */
+export function showLine(bytes: Bytes, max = 120): string {
+  const text = showBytes(bytes.length > max ? bytes.slice(0, max) : bytes).replaceAll('\n', '⏎');
+  return bytes.length > max ? `${text}…` : text;
+}
+
+const HEX_COLUMNS = 8;
+
+/** `00000000  61 62 …  ab…`, eight bytes a line. */
+export function hexDump(bytes: Bytes): string {
+  const lines: string[] = [];
+  for (let at = 0; at < bytes.length; at += HEX_COLUMNS) {
+    const row = bytes.subarray(at, at + HEX_COLUMNS);
+    const hex = Array.from(row, (b) => b.toString(16).padStart(2, '0')).join(' ');
+    const text = Array.from(row, (b) => (b >= 0x20 && b < 0x7f ? String.fromCharCode(b) : '.')).join('');
+    lines.push(`${at.toString(16).padStart(4, '0')}  ${hex.padEnd(HEX_COLUMNS * 3 - 1)}  ${text}`);
+  }
+  return lines.join('\n');
+}
+
+/** Deeper levels are not indented further, which keeps the output linear in the input. */
+const INDENT_LEVELS_MAX = 100;
+/** A string, an empty object or array, a punctuation mark, or a literal. */
+const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s{}[\],:"]+/g;
+
+/**
+ * Indents a JSON object or array, and returns undefined for anything else. Only whitespace changes: serializing the
+ * parsed value would round large integers and drop duplicate keys.
+ */
+export function prettyJson(bytes: Bytes): string | undefined {
+  const text = textOf(bytes);
+  if (text === undefined || !/^\s*[[{]/.test(text)) return undefined;
+  try {
+    JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+  let depth = 0;
+  const newLine = (change: number): string => `\n${'  '.repeat(Math.min((depth += change), INDENT_LEVELS_MAX))}`;
+  return Array.from(text.matchAll(JSON_TOKEN), ([token]) => {
+    if (token === '{' || token === '[') return token + newLine(1);
+    if (token === '}' || token === ']') return newLine(-1) + token;
+    if (token === ',') return token + newLine(0);
+    if (token === ':') return ': ';
+    return token.startsWith('"') ? token : token.replace(/\s+/, '');
+  }).join('');
+}
+
+/** Bytes as a key that objects and maps can hold; not for showing. */
+export const byteId = (bytes: Bytes): string => fromLatin1(bytes, 0, bytes.length);
+
+/** Raw bytes, and characters that are invisible or easily lost when a command is copied. */
+const HIDDEN = /(?![ \n\t])[\p{Cc}\p{Cf}\p{Cs}\p{Z}]/u;
+
+/** Quotes bytes as one shell word. A shell cannot pass a NUL in an argument; `key-commands.ts` handles that case. */
+export function shellWord(bytes: Bytes): string {
+  const text = textOfBytes(bytes);
+  if (HIDDEN.test(text)) return `$'${text.replace(/[^ -~]+|['\\]/g, hexEscapes)}'`;
+  return /^[A-Za-z0-9_./:@%+=,-]+$/.test(text) ? text : inSingleQuotes(text);
+}
+
+/** Whether a range is all keys that begin with `key`. */
+export function isPrefix(key: Bytes, rangeEnd: Bytes): boolean {
+  return key.length > 0 && equalBytes(rangeEnd, prefixEnd(key));
+}

@@ -1,0 +1,40 @@
+/**
+ * The conductor's worker: owns the world and the members' workers; the page talks to it through comlink
+ * (open-conductor.ts). A second one, which has no run, plays an earlier one again (find-decision.ts).
+ */
+
+import { expose } from 'comlink';
+import { createConductor } from '#runtime/conductor.ts';
+import type { Conductor } from '#protocol/conductor.ts';
+import type { DecidedAnswer, ReplayedRun } from '#protocol/why/decided.ts';
+import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
+
+/** Milliseconds between two messages of how far it is. */
+const OFTEN = 80;
+
+/** It is exposed with the conductor: a name that both had would hide one of them. */
+type BesideConductor = { readonly [K in keyof Conductor]?: never } & Readonly<Record<string, unknown>>;
+
+const replayer = {
+  findDecision: async (run: ReplayedRun, onProgress: (part: number) => void): Promise<DecidedAnswer> => {
+    const { answerDecided } = await import('#runtime/conductor/decided.ts');
+    let told = 0;
+    return answerDecided(run, ({ done, of }) => {
+      if (performance.now() - told < OFTEN) return;
+      told = performance.now();
+      onProgress(done / of);
+    });
+  },
+} satisfies BesideConductor;
+export type Replayer = typeof replayer;
+
+let present: AbortController | undefined;
+
+// Each port gets a conductor of its own, in the place of the one before.
+onmessage = ({ data: port }: MessageEvent<MessagePort>) => {
+  present?.abort();
+  present = new AbortController();
+  present.signal.addEventListener('abort', () => port.close());
+  // What cannot be loaded is heard of as of a worker that did not start.
+  expose(Object.assign(createConductor(browserEnvironment(present.signal), reportError), replayer), port);
+};

@@ -1,0 +1,53 @@
+/** Reads the logs of one incident: a day of them takes seconds, and the cluster goes on meanwhile. */
+
+import { isGzip } from '#base/files/is-gzip.ts';
+import { answerLogs, type IncidentAnswer } from '#analysis/incident/answer.ts';
+import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
+
+export type IncidentNews =
+  /** How much of the files has been read, from 0 to 1. */
+  { readonly type: 'progress'; readonly part: number } | { readonly type: 'answer'; readonly answer: IncidentAnswer };
+
+/** Milliseconds between two messages of how far it is. */
+const OFTEN = 80;
+/** What a compressed log of etcd becomes, about. */
+const UNPACKED = 12;
+
+const tell = (news: IncidentNews): void => postMessage(news);
+
+async function read(files: readonly File[]): Promise<IncidentAnswer> {
+  const logs: GivenLog[] = [];
+  for (const file of files) {
+    const bytes = await file.arrayBuffer().then(
+      (buffer) => new Uint8Array(buffer),
+      () => undefined,
+    );
+    if (bytes === undefined) throw new Error(`${file.name}: the browser cannot read it`);
+    logs.push({ name: file.name, bytes });
+  }
+  const sizes = logs.map(({ bytes }) => bytes.length * (isGzip(bytes) ? UNPACKED : 1));
+  const all = sizes.reduce((sum, size) => sum + size, 0);
+  const year = new Date(Math.max(...files.map(({ lastModified }) => lastModified))).getUTCFullYear();
+  const steps = answerLogs(logs, year);
+  let [told, most] = [0, 0];
+  for (let step = steps.next(); ; step = steps.next()) {
+    if (step.done === true) return step.value;
+    const { file, characters } = step.value;
+    const before = sizes.slice(0, file).reduce((sum, size) => sum + size, 0);
+    most = Math.max(most, (before + Math.min(characters, sizes[file] ?? 0)) / all);
+    if (performance.now() - told < OFTEN) continue;
+    told = performance.now();
+    tell({ type: 'progress', part: most });
+  }
+}
+
+onmessage = ({ data }: MessageEvent<readonly File[]>) => {
+  void read(data).then(
+    (answer) => tell({ type: 'answer', answer }),
+    // Thrown in the worker's own task, so that the page hears of it as of any other failure.
+    (error: unknown) =>
+      setTimeout(() => {
+        throw error;
+      }),
+  );
+};

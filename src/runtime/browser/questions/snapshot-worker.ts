@@ -1,0 +1,43 @@
+/** Reads a snapshot file of a real etcd: one of some hundred MiB takes seconds, and the cluster goes on meanwhile. */
+
+import { isGzip } from '#base/files/is-gzip.ts';
+import { readRealSnapshot } from '#runtime/share/real-snapshot.ts';
+import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';
+import { SNAPSHOT_BYTES_MAX, type SnapshotAnswer, type SnapshotProblem } from '#protocol/data/snapshot.ts';
+
+export interface SnapshotQuestion {
+  readonly file: File;
+  /** Only keys that begin so; empty: all. */
+  readonly prefix: string;
+}
+
+/** What a file holds, unpacked by the browser if it is compressed. */
+async function contentOf(file: File): Promise<Bytes | SnapshotProblem> {
+  if (file.size > SNAPSHOT_BYTES_MAX) return 'too-large';
+  const mark = new Uint8Array(await file.slice(0, 2).arrayBuffer());
+  if (!isGzip(mark)) return new Uint8Array(await file.arrayBuffer());
+  const parts: Bytes[] = [];
+  let size = 0;
+  const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader();
+  try {
+    for (let part = await reader.read(); !part.done; part = await reader.read()) {
+      size += part.value.length;
+      if (size > SNAPSHOT_BYTES_MAX) {
+        void reader.cancel();
+        return 'too-large';
+      }
+      parts.push(part.value);
+    }
+  } catch {
+    // The browser verifies the CRC-32 and the length, but does not say which check failed.
+    return 'damaged-gzip';
+  }
+  return concatBytes(parts);
+}
+
+async function answer({ file, prefix }: SnapshotQuestion): Promise<SnapshotAnswer> {
+  const content = await contentOf(file).catch((): SnapshotProblem => 'unreadable');
+  return typeof content === 'string' ? { type: 'error', problem: content, detail: '' } : readRealSnapshot(content, utf8(prefix));
+}
+
+onmessage = ({ data }: MessageEvent<SnapshotQuestion>) => void answer(data).then((found) => postMessage(found));

@@ -1,0 +1,42 @@
+/**
+ * A file that somebody brings to the page, read as far as it can take the place of the present run. Nothing is changed
+ * by it.
+ */
+
+import type { ProgramRegistry } from '#terminal/program.ts';
+import { whatIs } from '#base/files/kind.ts';
+import type { GivenRun } from '#runtime/share/give-run.ts';
+import { readGivenRun } from '#runtime/share/link.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { loadScenario } from '#sim/scenario/load.ts';
+import type { RunSpec } from '#sim/run/spec.ts';
+import type { Unopened } from '#protocol/shared-run.ts';
+
+export type ReadFile =
+  | { readonly type: 'run'; readonly run: GivenRun }
+  | { readonly type: 'lesson'; readonly text: string }
+  /** `printed`: what the terminal of a scenario showed. `end`: when its last line was done, virtual µs. */
+  | { readonly type: 'script'; readonly spec: RunSpec; readonly printed: string; readonly end: number }
+  | { readonly type: 'error'; readonly reason: Unopened };
+
+const failed = (reason: Unopened): ReadFile => ({ type: 'error', reason });
+
+/** @param name for messages */
+export function readGivenFile(name: string, file: Bytes, programs: ProgramRegistry): ReadFile {
+  const given = whatIs(file);
+  switch (given.type) {
+    case 'problem':
+    case 'other':
+      return failed(given);
+    case 'lesson':
+      return given;
+    case 'run': {
+      const read = readGivenRun(given.text);
+      return read.type === 'ok' ? { type: 'run', run: read.run } : failed({ type: 'run', where: read.where, message: read.message });
+    }
+    case 'script': {
+      const loaded = loadScenario(name, given.text, programs);
+      return loaded.type === 'ok' ? { ...loaded, type: 'script' } : failed({ type: 'script', message: loaded.message });
+    }
+  }
+}

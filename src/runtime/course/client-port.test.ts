@@ -1,0 +1,38 @@
+/** Every lesson and built-in scenario, played in a page that is served with a different `--client-port`. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+import { nonEmpty } from '#base/testing/non-empty.ts';
+import { hostPortsFrom } from '#base/text/host-ports.ts';
+import { readFromTab } from '#sim/outside/wire.ts';
+import { SCENARIO_IDS } from '#protocol/scenario.ts';
+
+const SECOND = 1_000_000;
+const PORT = 12_379;
+const FOLDER = new URL('../lessons/', import.meta.url);
+const LESSONS = nonEmpty(readdirSync(new URL('lessons', FOLDER)), 'lessons').map((file) => `lessons/${file}`);
+
+it.each([...LESSONS, ...SCENARIO_IDS.map((id) => `scenarios/${id}.play`)])('%s plays to its end on the requested ports', async (file) => {
+  const page = await new Page(new FakeStorage()).boot();
+  const { conductor } = page;
+  const ports = new Set<number>();
+  await conductor.serveOutside((text) => {
+    for (const message of readFromTab(text) ?? []) if (message.tell === 'members') for (const { port } of message.places) ports.add(port);
+  }, PORT);
+  expect(await conductor.openLesson('', readFileSync(new URL(file, FOLDER), 'utf8'), 0)).toEqual({ type: 'ok' });
+  await page.until(() => page.lesson !== undefined, SECOND);
+  const beats = page.lesson?.beats ?? 0;
+  for (let beat = 0; beat < beats; beat++) {
+    if (beat > 0) await conductor.nextBeat();
+    await page.until(() => page.lesson?.beat === beat && page.lesson.phase !== 'playing', 600 * SECOND);
+    if (page.lesson?.phase === 'asking') await conductor.answerLesson('');
+    else if (page.lesson?.phase === 'doing') await conductor.showWay();
+    await page.until(() => page.lesson?.phase === 'standing', 600 * SECOND);
+  }
+  expect(page.lesson).toMatchObject({ beat: beats - 1 });
+  expect(page.frame.members[0]?.clientUrl).toMatch(/:2379$/);
+  expect(ports.size).toBeGreaterThan(0);
+  expect(hostPortsFrom(PORT)).toEqual(expect.arrayContaining([...ports]));
+});

@@ -1,0 +1,51 @@
+/** A lesson over the run. What it takes is loaded with the first one. */
+
+import type { Session } from '#runtime/conductor/session.ts';
+import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
+import type { LessonControls } from '#protocol/conductor.ts';
+
+export function lessonControls(session: Session): LessonControls {
+  let guide: LessonGuide | undefined;
+  /** Acts on the lesson that there is, in turn. */
+  const withGuide = (act: (open: LessonGuide) => Promise<void>): Promise<void> =>
+    session.turn(async () => {
+      if (guide !== undefined && guide === session.guide) await act(guide);
+    });
+
+  return {
+    lessonHeads: async (files) => {
+      const { headsOf } = await import('#runtime/course/open-lesson.ts');
+      return headsOf(files);
+    },
+    lessonSheet: async (name, text) => {
+      const { sheetFor } = await import('#runtime/course/open-lesson.ts');
+      return sheetFor(session, name, text);
+    },
+    openLesson: async (name, text, beat) => {
+      const { openLesson } = await import('#runtime/course/open-lesson.ts');
+      const opened = await openLesson(session, name, text);
+      if (opened.type === 'error') return opened;
+      await session.turn(async () => {
+        session.endLesson();
+        guide = opened.guide;
+        session.guide = guide;
+        await guide.begin(beat);
+      });
+      return { type: 'ok' };
+    },
+    answerLesson: (choice) => withGuide((open) => open.choose(choice)),
+    nextBeat: () =>
+      withGuide(async (open) => {
+        if (!(await open.next())) return;
+        session.endLesson();
+        if (session.run !== undefined) session.resume(session.run);
+      }),
+    showWay: () => withGuide((open) => open.showWay()),
+    leaveLesson: () =>
+      withGuide(async () => {
+        session.endLesson();
+        const run = session.leavePast();
+        if (run !== undefined) session.resume(run);
+      }),
+  };
+}

@@ -1,0 +1,38 @@
+/** A lesson's text → a guide that can lead through it, or what is wrong with it. The present run does not notice. */
+
+import type { Session } from '#runtime/conductor/session.ts';
+import { LessonGuide } from '#runtime/course/lesson-guide.ts';
+import { planLesson } from '#runtime/course/plan-lesson.ts';
+import { isQuiz, type LessonProblem } from '#runtime/lessons/lesson.ts';
+import { sheetOf } from '#runtime/lessons/lesson-sheet.ts';
+import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import type { LessonHead, LessonSheet } from '#protocol/lesson.ts';
+
+/** @param name in the course, or empty */
+export async function openLesson(
+  session: Session,
+  name: string,
+  text: string,
+): Promise<{ readonly type: 'ok'; readonly guide: LessonGuide } | LessonProblem> {
+  const read = readLesson(text);
+  if (read.type === 'error') return read;
+  const played = await planLesson(read.lesson, [], session.environment);
+  return played.problem ?? { type: 'ok', guide: new LessonGuide(session, name, read.lesson, played) };
+}
+
+/** See `lessonSheet` in protocol/conductor.ts. */
+export async function sheetFor({ environment }: Session, name: string, text: string): Promise<LessonSheet | undefined> {
+  const read = readLesson(text);
+  if (read.type === 'error') return undefined;
+  const played = await planLesson(read.lesson, [], environment);
+  return played.problem === undefined ? sheetOf(name, read.lesson, played) : undefined;
+}
+
+/** See `lessonHeads` in protocol/conductor.ts. */
+export const headsOf = (files: readonly (readonly [name: string, text: string])[]): readonly LessonHead[] =>
+  files.flatMap(([name, text]) => {
+    const read = readLesson(text);
+    if (read.type === 'error') return [];
+    const { title, chapter, beats } = read.lesson;
+    return [{ name, title, chapter, beats: beats.length, isQuiz: isQuiz(read.lesson) }];
+  });

@@ -1,0 +1,254 @@
+/**
+ * The feed: trace events, the Raft core's among them, as facts with the ids of their event and of its cause. Decodes
+ * what it is given; when far more comes than anybody could read, only what changes the picture (lives, terms, faults)
+ * is decoded.
+ */
+
+import { eventActor, eventIdFromNumber, simTime, type EventId } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { Reader } from '#base/codec.ts';
+import { activityOf, Labels } from '#runtime/frame/labels.ts';
+import type { WorldCommand } from '#terminal/world-command.ts';
+import { outsideRequestLabel } from '#sim/outside/labels.ts';
+import { memberOfEvent, type ActorNames } from '#runtime/frame/actor-names.ts';
+import { eventFact, type EventMemory } from '#runtime/feed/world-facts.ts';
+import { newRaftMemory, raftFact, type RaftMemory } from '#runtime/feed/raft-facts.ts';
+import { decodePlain } from '#base/plain.ts';
+import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
+import type { RaftEvent } from '#etcd/raft/event.ts';
+import { TRACE_SCHEMA, decodeTraceEvent, forEachRecord, type TraceEvent } from '#etcd/trace/event.ts';
+import type { FeedFact, FeedItem } from '#protocol/feed.ts';
+
+/** Facts that are kept for an update; the oldest are dropped. */
+const PENDING_MAX = 500;
+/** Bytes of one update beyond which only what changes the picture is decoded. */
+const EAGER_BYTES_MAX = 256 * 1024;
+const MEMORY_MAX = 20_000;
+
+const LIFE_KINDS: ReadonlySet<number> = new Set<number>([...Array.from({ length: 30 }, (_, kind) => kind), TRACE_SCHEMA.raft.kind]);
+/** Of the core's events, those that an overloaded feed still decodes, by their stable number. */
+const LIFE_RAFT_TYPES: ReadonlySet<RaftEvent['type']> = new Set<RaftEvent['type']>([
+  'became-follower',
+  'became-pre-candidate',
+  'became-candidate',
+  'became-leader',
+  'leader-found',
+  'votes-counted',
+  'election-started',
+  'switched-to-configuration',
+  'raft-started',
+]);
+
+/** The actor of the world's own events. */
+const WORLD = 0;
+
+/** Whoever wants to know of the same events as the feed, with what each is about. */
+export interface EventListener {
+  add(event: TraceEvent, label: string): void;
+  addRaft(id: EventId, at: number, event: RaftEvent, cause: EventId, label: string): void;
+}
+
+/** Mutable; owned by the conductor. */
+export class FeedBuilder {
+  readonly #actorNames: ActorNames;
+  readonly #labels = new Labels();
+  readonly #raft = new Map<number, RaftMemory>();
+  readonly #memory: EventMemory = { messages: new Map(), acknowledged: new Map(), saves: new Map(), lostTicks: new Map() };
+  readonly #labelByCall = new Map<string, string>();
+  readonly #labelByRequest = new Map<bigint, string>();
+  /** The label of the newest proposal of a member that has not left it yet. */
+  readonly #proposedBy = new Map<number, { readonly label: string; readonly at: number }>();
+  readonly #refusals = new Map<string, boolean>();
+  readonly #leaders = new Map<string, number>();
+  readonly #listener: EventListener | undefined;
+  /** The instant (µs) of the world's last event. */
+  #now: number | undefined;
+  #pending: FeedItem[] = [];
+  #bytes = 0;
+  #seq: number;
+
+  /**
+   * @param seq where the numbering continues
+   * @param past facts of before a reload: they are taken first
+   * @param listener hears every event that is decoded
+   */
+  constructor(actorNames: ActorNames, seq = 0, past: readonly FeedItem[] = [], listener?: EventListener) {
+    this.#actorNames = actorNames;
+    this.#listener = listener;
+    this.#seq = seq;
+    this.#pending = [...past];
+  }
+
+  get seq(): number {
+    return this.#seq;
+  }
+
+  /** Takes a block of the trace; gives the facts in it, which also wait for {@link take}. */
+  add(block: Bytes): readonly FeedItem[] {
+    const eager = this.#bytes < EAGER_BYTES_MAX;
+    this.#bytes += block.length;
+    const from = this.#pending.length;
+    forEachRecord(block, (record) => {
+      if (!eager && !this.#concernsLife(record)) return;
+      const event = this.#dated(decodeTraceEvent(record));
+      if (event.type === 'raft') this.#addRaft(event, eager);
+      else this.#addEvent(event);
+    });
+    const facts = this.#pending.slice(from);
+    if (this.#pending.length > PENDING_MAX) this.#pending.splice(0, this.#pending.length - PENDING_MAX);
+    return facts;
+  }
+
+  /** Whether an event is told however much happens; looks only at its head. */
+  #concernsLife(record: Bytes): boolean {
+    const r = new Reader(record);
+    const [id, , at, kind] = [r.varint(), r.varint(), r.varint(), r.varint()];
+    if (eventActor(eventIdFromNumber(id)) === WORLD) this.#now = at;
+    return LIFE_KINDS.has(kind);
+  }
+
+  /**
+   * The event at the instant at which it happened: a member dates its own by its clock, which may be wrong, after one
+   * of the world that is dated right.
+   */
+  #dated(event: TraceEvent): TraceEvent {
+    const actor = eventActor(event.id);
+    if (actor === WORLD) this.#now = event.at;
+    return this.#now === undefined || event.at === this.#now || actor > this.#actorNames.members
+      ? event
+      : { ...event, at: simTime(this.#now) };
+  }
+
+  /** A fact that is no event of the trace. */
+  note(at: number, fact: FeedFact): FeedItem {
+    const item: FeedItem = { seq: ++this.#seq, id: 0, cause: 0, at, member: undefined, term: undefined, fact };
+    this.#pending.push(item);
+    return item;
+  }
+
+  /** The facts since the last call, oldest first; some are missing if there were too many. */
+  take(): readonly FeedItem[] {
+    const items = this.#pending;
+    this.#pending = [];
+    this.#bytes = 0;
+    this.#forget();
+    return items;
+  }
+
+  /** What an event is about. */
+  labelOf(id: EventId): string {
+    return this.#labels.get(id);
+  }
+
+  #addRaft(event: Extract<TraceEvent, { readonly type: 'raft' }>, eager: boolean): void {
+    const raft = decodeEvent(event.event);
+    if (!eager && !LIFE_RAFT_TYPES.has(raft.type)) return;
+    const actor = eventActor(event.id);
+    const label = this.#labels.note(
+      event.id,
+      event.cause,
+      raft.type === 'entries-appended' && raft.proposed ? this.#takeProposed(actor, event.at) : undefined,
+    );
+    this.#listener?.addRaft(event.id, event.at, raft, event.cause, label);
+    const memory = this.#raft.get(actor) ?? this.#newRaftMemory(actor);
+    this.#raft.set(actor, memory);
+    const fact = raftFact(raft, memory, this.#actorNames, label, event.at);
+    if (fact !== undefined) this.#push(event, fact, memberOfEvent(this.#actorNames, event.id), memory.term);
+  }
+
+  /** Who led when the facts of before ended: what they do next is told of a leader. */
+  knowLeaders(leaders: ReadonlyMap<string, number>): void {
+    for (const [name, term] of leaders) this.#leaders.set(name, term);
+  }
+
+  #newRaftMemory(actor: number): RaftMemory {
+    const fresh = newRaftMemory(this.#actorNames.members, this.#actorNames.actorName(actor), this.#refusals);
+    const term = this.#leaders.get(fresh.name);
+    this.#leaders.delete(fresh.name);
+    return term === undefined ? fresh : { ...fresh, role: 'leader', term };
+  }
+
+  #addEvent(event: TraceEvent): void {
+    // A member that starts anew leads nobody and has proposed nothing, whatever it did before it died.
+    if (event.type === 'member-started') {
+      this.#raft.set(event.member, { ...this.#newRaftMemory(event.member), role: 'follower', startedAt: event.at });
+      this.#proposedBy.delete(event.member);
+    }
+    const label = this.#labels.note(event.id, event.cause, ownLabel(event) ?? this.#labelOfRequest(event));
+    this.#noteRequest(event, label);
+    this.#listener?.add(event, label);
+    const found = eventFact(event, this.#memory, this.#actorNames, label);
+    if (found !== undefined)
+      this.#push(event, found.fact, found.member ?? memberOfEvent(this.#actorNames, event.id), this.#raft.get(eventActor(event.id))?.term);
+  }
+
+  /**
+   * An answer is caused by what made it durable; what it is about is known from its request. A proposal or an entry of
+   * nobody's request, such as a publish, is about nothing that came before it.
+   */
+  #labelOfRequest(event: TraceEvent): string | undefined {
+    if (event.type === 'message-sent' && event.message === 'MsgProp') return this.#takeProposed(eventActor(event.id), event.at) ?? '';
+    if (event.type === 'applied') return this.#labelByRequest.get(event.request) ?? '';
+    if (event.type === 'request-proposed') return this.#labelByCall.get(`${event.client}/${event.call}`) ?? '';
+    return event.type === 'request-answered' ? this.#labelByCall.get(`${event.client}/${event.call}`) : undefined;
+  }
+
+  #noteRequest(event: TraceEvent, label: string): void {
+    if (label === '') return;
+    if (event.type === 'request-received') this.#labelByCall.set(`${event.client}/${event.call}`, label);
+    else if (event.type === 'request-proposed') {
+      this.#labelByRequest.set(event.request, label);
+      this.#proposedBy.set(eventActor(event.id), { label, at: event.at });
+    }
+  }
+
+  /**
+   * What a member proposed just before: it leaves, or is appended, by an event that may be another's effect in the same
+   * step.
+   */
+  #takeProposed(actor: number, at: number): string | undefined {
+    const proposed = this.#proposedBy.get(actor);
+    this.#proposedBy.delete(actor);
+    return proposed?.at === at ? proposed.label : undefined;
+  }
+
+  #push(event: TraceEvent, fact: FeedFact, member: string | undefined, term: number | undefined): void {
+    const last = this.#pending.at(-1);
+    if (
+      fact.type === 'replicated' &&
+      last?.fact.type === 'replicated' &&
+      last.member === member &&
+      last.at === event.at &&
+      last.fact.index === fact.index
+    ) {
+      // The same entries to another follower: one fact.
+      this.#pending[this.#pending.length - 1] = { ...last, fact: { ...last.fact, to: [...last.fact.to, ...fact.to] } };
+      return;
+    }
+    this.#pending.push({
+      seq: ++this.#seq,
+      id: event.id,
+      cause: event.cause,
+      at: event.at,
+      member,
+      term: term === 0 ? undefined : term,
+      fact,
+    });
+  }
+
+  #forget(): void {
+    if (this.#memory.messages.size > MEMORY_MAX) this.#memory.messages.clear();
+    if (this.#refusals.size > MEMORY_MAX) this.#refusals.clear();
+    if (this.#labelByCall.size > MEMORY_MAX) this.#labelByCall.clear();
+    if (this.#labelByRequest.size > MEMORY_MAX) this.#labelByRequest.clear();
+    if (this.#memory.saves.size > MEMORY_MAX) this.#memory.saves.clear();
+  }
+}
+
+/** The label that an event begins: a program's command line, or the request of an outside client. */
+function ownLabel(event: TraceEvent): string | undefined {
+  if (event.type === 'command') return outsideRequestLabel(decodePlain(event.command) as unknown as WorldCommand); // written by the world
+  if (event.type !== 'process-started') return undefined;
+  const argv = decodePlain(event.argv);
+  return Array.isArray(argv) ? activityOf(argv.map(String)) : undefined;
+}

@@ -1,0 +1,106 @@
+/** The newest client requests, for the Safety panel. Checkpoints carry them. */
+
+import { operationName, type Operation, type Request } from '#analysis/checker/history/operations.ts';
+import { requestText } from '#analysis/checker/history/text.ts';
+import { rememberIn } from '#analysis/checker/report/remember.ts';
+import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
+import { showLine } from '#protocol/data/byte-text.ts';
+import { OPERATIONS_MAX, type ClientOperation, type Operations, type OperationsQuery } from '#protocol/why/operations.ts';
+
+/** Longer texts are cut. */
+const TEXT_MAX = 80;
+/** The same of keys. */
+const KEY_CHARS_MAX = 2000;
+
+type Opened = Omit<Operation, 'outcome' | 'returnedAt'>;
+
+/** An operation is formatted only when it is shown or saved. Under load, most are dropped before that. */
+type Entry = ClientOperation | { readonly member: string | undefined; readonly raw: Opened & Partial<Operation> };
+
+/** Mutable; one for each run. */
+export class OperationLog {
+  /** By operation name, in the order in which they were sent. */
+  readonly #entries = new Map<string, Entry>();
+  readonly #since: number;
+
+  constructor({ since, operations }: Operations) {
+    this.#since = since;
+    for (const operation of operations) this.#entries.set(operationName(operation), operation);
+  }
+
+  /** @param member the name of the member that it was sent to, if any */
+  opened(raw: Opened, member: string | undefined): void {
+    rememberIn(this.#entries, operationName(raw), { member, raw }, OPERATIONS_MAX);
+  }
+
+  closed(raw: Operation): void {
+    const name = operationName(raw);
+    const entry = this.#entries.get(name);
+    if (entry !== undefined) this.#entries.set(name, { member: entry.member, raw });
+  }
+
+  save(): Operations {
+    const operations = [...this.#entries].map(([name, entry]) => {
+      const view = 'raw' in entry ? viewOf(entry.raw, entry.member) : entry;
+      this.#entries.set(name, view);
+      return view;
+    });
+    return { since: this.#since, operations };
+  }
+
+  /** Returns the operations that overlap a time range, oldest first. */
+  operations({ from, to }: OperationsQuery): Operations {
+    const { since, operations } = this.save();
+    return { since, operations: operations.filter(({ invokedAt, returnedAt = Infinity }) => invokedAt <= to && returnedAt >= from) };
+  }
+}
+
+function viewOf(operation: Opened & Partial<Operation>, member: string | undefined): ClientOperation {
+  const { client, call, request, invokedAt, returnedAt = Infinity, outcome } = operation;
+  const text = requestText(request);
+  return {
+    client,
+    call,
+    member,
+    invokedAt,
+    returnedAt: returnedAt === Infinity ? undefined : returnedAt,
+    outcome: outcome?.type ?? 'open',
+    serializable: request.type === 'txn' && request.serializable,
+    ...subjectOf(request),
+    ...shownBy(operation),
+    revision: outcome?.type === 'ok' ? outcome.answer.revision : 0,
+    text: text.length <= TEXT_MAX ? text : `${text.slice(0, TEXT_MAX - 1)}…`,
+    message: outcome === undefined || outcome.type === 'ok' ? '' : outcome.message,
+  };
+}
+
+const readable = (key: string): string => showLine(keyToBytes(key), KEY_CHARS_MAX);
+
+function subjectOf(request: Request): Pick<ClientOperation, 'kind' | 'key'> {
+  switch (request.type) {
+    case 'txn': {
+      const [action, ...others] = [...request.success, ...request.failure];
+      const key = action === undefined ? '' : readable(action.type === 'put' ? action.key : action.range.start);
+      if (action === undefined || others.length > 0 || request.guards.length > 0) return { kind: 'txn', key };
+      return { kind: action.type === 'range' ? 'get' : action.type, key };
+    }
+    case 'lease-grant':
+    case 'lease-revoke':
+    case 'lease-renew':
+      return { kind: 'lease', key: '' };
+    case 'compact':
+      return { kind: 'compact', key: '' };
+    case 'other':
+      return { kind: 'other', key: '' };
+  }
+}
+
+/** What it put, or what a read of one key showed. */
+function shownBy({ request, outcome }: Opened & Partial<Operation>): Pick<ClientOperation, 'value'> {
+  if (request.type !== 'txn') return { value: undefined };
+  const [action] = request.success;
+  if (action?.type === 'put') return { value: readable(action.value) };
+  const [result] = outcome?.type === 'ok' && outcome.answer.type === 'txn' ? outcome.answer.results : [];
+  const [kv] = result?.type === 'range' ? result.kvs : [];
+  return { value: kv === undefined ? undefined : readable(kv.value) };
+}

@@ -1,0 +1,143 @@
+/**
+ * What the Raft core says of itself, as facts of the feed: who did it, and why. Events that a reader need not see give
+ * nothing.
+ */
+
+import type { NodeId } from '#base/brand.ts';
+import type { ActorNames } from '#runtime/frame/actor-names.ts';
+import type { RaftEvent } from '#etcd/raft/event.ts';
+import type { FeedFact } from '#protocol/feed.ts';
+
+/** What is remembered of a member between its events. Mutable; owned by the feed. */
+export interface RaftMemory {
+  term: number;
+  role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
+  votes: number;
+  voters: number;
+  /** Virtual µs of its start; undefined if that is not remembered. */
+  startedAt: number | undefined;
+  readonly name: string;
+  /** Of all members, by `member/index`: whether a log that refused an append had no entry there. */
+  readonly refusals: Map<string, boolean>;
+}
+
+export const newRaftMemory = (voters: number, name: string, refusals: Map<string, boolean>): RaftMemory => ({
+  term: 0,
+  role: 'follower',
+  votes: 0,
+  voters,
+  startedAt: undefined,
+  name,
+  refusals,
+});
+
+type VoteRefusal = Extract<FeedFact, { readonly type: 'vote-refused' }>['reason'];
+const REFUSALS = {
+  'voted-for-other': 'already-voted',
+  'follows-a-leader': 'lease',
+  'log-not-up-to-date': 'log-behind',
+  'lower-term': 'lower-term',
+} as const satisfies Record<string, VoteRefusal>;
+
+/**
+ * The fact that an event stands for, if any; brings the member's memory up to date.
+ * @param label of the request that it is about, or ''
+ * @param at virtual µs
+ */
+export function raftFact(event: RaftEvent, memory: RaftMemory, actorNames: ActorNames, label: string, at: number): FeedFact | undefined {
+  const name = (id: NodeId): string | undefined => (id === 0n ? undefined : actorNames.nodeName(id));
+  switch (event.type) {
+    case 'switched-to-configuration':
+      memory.voters = event.config.voters.length;
+      return undefined;
+    case 'became-follower':
+      return becameFollower(event, memory, name(event.lead));
+    case 'became-pre-candidate':
+      memory.role = 'pre-candidate';
+      return { type: 'became-pre-candidate' };
+    case 'became-candidate':
+      memory.role = 'candidate';
+      memory.term = event.term;
+      return { type: 'became-candidate' };
+    case 'became-leader':
+      memory.role = 'leader';
+      memory.term = event.term;
+      return { type: 'became-leader', votes: Math.max(1, memory.votes), voters: memory.voters };
+    case 'raft-started':
+      memory.role = 'follower';
+      memory.term = event.term;
+      memory.voters = event.peers.length === 0 ? memory.voters : event.peers.length;
+      return undefined;
+    case 'election-started':
+      return event.reason === 'timeout'
+        ? timedOut(event.ticks, event.ticks * actorNames.heartbeatMicros, at - (memory.startedAt ?? -Infinity))
+        : undefined;
+    case 'votes-counted':
+      memory.votes = event.granted;
+      return undefined;
+    case 'vote-cast':
+      return { type: 'vote-granted', to: actorNames.nodeName(event.peer), pre: event.message === 'MsgPreVote' };
+    case 'vote-rejected':
+      return {
+        type: 'vote-refused',
+        to: actorNames.nodeName(event.peer),
+        pre: event.message === 'MsgPreVote',
+        reason: REFUSALS[event.reason],
+        votedFor: name(event.vote),
+      };
+    case 'vote-ignored-in-lease':
+      return {
+        type: 'vote-refused',
+        to: actorNames.nodeName(event.peer),
+        pre: event.message === 'MsgPreVote',
+        reason: 'lease',
+        votedFor: undefined,
+        leader: name(event.lead),
+      };
+    case 'leader-found':
+      memory.term = event.term;
+      return { type: 'became-follower', lead: actorNames.nodeName(event.leader) };
+    case 'entries-appended':
+      return event.proposed ? { type: 'appended', index: event.last, count: event.last - event.first + 1, label } : undefined;
+    case 'append-rejected':
+      memory.refusals.set(`${memory.name}/${event.index}`, event.ownTerm === 0);
+      return undefined;
+    case 'append-rejection-received': {
+      const from = actorNames.nodeName(event.peer);
+      return { type: 'append-refused', index: event.index, hint: event.hint, from, missing: memory.refusals.get(`${from}/${event.index}`) };
+    }
+    case 'conflict-found':
+      return { type: 'truncated', from: event.index, existingTerm: event.existingTerm, newTerm: event.conflictingTerm };
+    case 'commit-advanced':
+      return event.reason === 'quorum'
+        ? { type: 'committed', index: event.index, holders: event.acks.map((id) => actorNames.nodeName(id)) }
+        : undefined;
+    case 'snapshot-sent':
+      return { type: 'snapshot-sent', to: actorNames.nodeName(event.peer), index: event.index };
+    default:
+      return undefined;
+  }
+}
+
+/** A timer cannot have run for longer than the process. */
+function timedOut(ticks: number, micros: number, running: number): FeedFact {
+  return { type: 'election-timeout', afterMicros: Math.min(micros, running), ticks, skipped: running < micros };
+}
+
+function becameFollower(
+  event: Extract<RaftEvent, { readonly type: 'became-follower' }>,
+  memory: RaftMemory,
+  lead: string | undefined,
+): FeedFact | undefined {
+  const led = memory.role === 'leader' || event.reason === 'quorum-not-active';
+  memory.role = 'follower';
+  memory.term = event.term;
+  if (led) {
+    if (event.reason === 'quorum-not-active')
+      return { type: 'stepped-down', reason: 'quorum-lost', byMember: undefined, newTerm: undefined };
+    if (event.reason === 'left-voters') return { type: 'stepped-down', reason: 'removed', byMember: undefined, newTerm: undefined };
+    return { type: 'stepped-down', reason: 'higher-term', byMember: lead, newTerm: event.term };
+  }
+  // A leader that is found is told by `leader-found`; the start of a process has its own fact.
+  return event.reason === 'election-lost' ? { type: 'became-follower', lead } : undefined;
+}

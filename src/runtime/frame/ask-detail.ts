@@ -1,0 +1,44 @@
+/** Asks a member for what the page shows of it beyond its status. Asking changes nothing and is not traced. */
+
+import { nodeId } from '#base/brand.ts';
+import type { ActorNames } from '#runtime/frame/actor-names.ts';
+import type { ReadableRun } from '#runtime/frame/readable-run.ts';
+import { CELLS_MAX, type MemberDetail } from '#runtime/frame/member-detail.ts';
+import type { LogAnswer, RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import type { PeerProgress } from '#protocol/frame.ts';
+
+const stateOf = (state: string): PeerProgress['state'] => (state === 'replicate' || state === 'snapshot' ? state : 'probe');
+
+/** Undefined if the member does not run. */
+export async function askDetail(run: ReadableRun, actor: number, actorNames: ActorNames): Promise<MemberDetail | undefined> {
+  const status = run.world.core.slots[actor - 1]?.status;
+  if (status === undefined) return undefined;
+  const from = Math.max(status.firstIndex, status.lastIndex - CELLS_MAX + 1);
+  const [log, raft] = await Promise.all([run.ask(actor, { type: 'log', from, to: status.lastIndex }), run.ask(actor, { type: 'raft' })]);
+  if (log === undefined || raft === undefined) return undefined;
+  // The answers' types are the member's own (inspection.ts); both ends are the same build.
+  return detailOf(log as unknown as LogAnswer, raft as unknown as RaftAnswer, actorNames);
+}
+
+function detailOf(log: LogAnswer, raft: RaftAnswer, actorNames: ActorNames): MemberDetail {
+  const name = (id: bigint): string => actorNames.nodeName(nodeId(id));
+  return {
+    cells: log.cells,
+    bootstrapTo: log.bootstrapTo,
+    votes: raft.votes.map(({ id, granted }) => ({
+      name: name(id),
+      vote: granted === undefined ? 'pending' : granted ? 'granted' : 'refused',
+    })),
+    progress: raft.progress
+      .filter(({ id }) => id !== raft.id)
+      .map(({ id, state, match, next, inflight, paused, active }) => ({
+        name: name(id),
+        state: stateOf(state),
+        match,
+        next,
+        inflight,
+        paused,
+        active,
+      })),
+  };
+}

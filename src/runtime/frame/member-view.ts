@@ -1,0 +1,120 @@
+/**
+ * One member as the page sees it: what the world knows of its place, what its status says, and what was asked of it.
+ */
+
+import { NO_NODE, type NodeId } from '#base/brand.ts';
+import { memberFaults } from '#runtime/frame/fault-view.ts';
+import { idToHex, type ActorNames } from '#runtime/frame/actor-names.ts';
+import { EMPTY_DETAIL, type MemberDetail } from '#runtime/frame/member-detail.ts';
+import type { MemberStatus } from '#etcd/server/contract/step.ts';
+import type { RunOptions } from '#sim/run/options.ts';
+import { canComeBack, worldTime, type Slot } from '#sim/state/slot.ts';
+import type { LogView, MemberView } from '#protocol/frame.ts';
+
+/**
+ * Whether a member follows a leader in its term: it knows it as its leader, or has voted for it and not yet heard of
+ * any.
+ */
+function isFollowing(status: MemberStatus, leader: MemberStatus): boolean {
+  if (status.term !== leader.term) return false;
+  return status.lead === leader.id || (status.lead === NO_NODE && status.role === 'follower' && status.vote === leader.id);
+}
+
+/** Whether a majority of a leader's voters follow it in its term; `slots` are all of the run. */
+export function hasFollowing(leader: MemberStatus, slots: readonly Slot[]): boolean {
+  const following = slots.filter(
+    (s) => s.life === 'up' && s.status !== undefined && leader.voters.includes(s.status.id) && isFollowing(s.status, leader),
+  );
+  return following.length * 2 > leader.voters.length;
+}
+
+/** When the election timer was reset and when it fires, in world time; undefined for who has none running. */
+function timerOf(slot: Slot, status: MemberStatus, heartbeatMicros: number): MemberView['timer'] {
+  if (status.role === 'leader' || slot.life !== 'up') return undefined;
+  const at = (clock: number): number => worldTime(slot, clock);
+  const left = Math.max(0, status.electionTimeout - status.electionElapsed - 1);
+  const firesAt = status.nextTickAt + left * heartbeatMicros;
+  return {
+    startedAt: at(Math.max(0, firesAt - status.electionTimeout * heartbeatMicros)),
+    firesAt: at(firesAt),
+    ticks: status.electionTimeout,
+  };
+}
+
+function logView(status: MemberStatus, detail: MemberDetail): LogView {
+  return {
+    compactedTo: Math.max(0, status.firstIndex - 1),
+    bootstrapTo: detail.bootstrapTo,
+    // Field by field: a spread that gains fields is slow, and this is done for each cell of each frame.
+    cells: detail.cells.map(({ index, term, kind, label, stable }) => ({
+      index,
+      term,
+      kind,
+      label,
+      stable,
+      committed: index <= status.commit,
+      applied: index <= status.applied,
+    })),
+  };
+}
+
+/** How long the run's disks take by themselves. */
+type UsualLatency = Pick<RunOptions, 'walLatency' | 'backendLatency'>;
+
+const NO_STATUS = {
+  role: 'follower',
+  learner: false,
+  term: 0,
+  commit: 0,
+  applied: 0,
+  firstIndex: 1,
+  lastIndex: 0,
+  lastTerm: 0,
+  revision: 1,
+  compactRevision: -1,
+} as const;
+
+/** @param detail what the member answered last */
+export function memberView(
+  slot: Slot,
+  slots: readonly Slot[],
+  actorNames: ActorNames,
+  usual: UsualLatency,
+  detail: MemberDetail = EMPTY_DETAIL,
+): MemberView {
+  const { status, config } = slot;
+  const name = (id: NodeId | undefined): string | undefined => (id === undefined || id === 0n ? undefined : actorNames.nodeName(id));
+  const shown = status ?? NO_STATUS;
+  const inForce = memberFaults(slot, usual);
+  return {
+    name: slot.name,
+    id: status === undefined ? '' : idToHex(status.id),
+    number: slot.actor,
+    clientUrl: config.clientUrls[0] ?? '',
+    peerUrl: config.peerUrls[0] ?? '',
+    life: slot.life,
+    crash: slot.life === 'crashed' ? slot.crash : undefined,
+    incarnation: slot.incarnation,
+    role: shown.role,
+    learner: shown.learner,
+    leadsWithoutQuorum: status !== undefined && slot.life === 'up' && status.role === 'leader' && !hasFollowing(status, slots),
+    term: shown.term,
+    vote: name(status?.vote),
+    lead: name(status?.lead),
+    commit: shown.commit,
+    applied: shown.applied,
+    firstIndex: shown.firstIndex,
+    lastIndex: shown.lastIndex,
+    lastTerm: shown.lastTerm,
+    revision: shown.revision,
+    compactRevision: shown.compactRevision,
+    timer: status === undefined ? undefined : timerOf(slot, status, config.heartbeatMicros),
+    votes: shown.role === 'candidate' || shown.role === 'pre-candidate' ? detail.votes : [],
+    progress: shown.role === 'leader' ? detail.progress : [],
+    saving: slot.life === 'up' && (status?.saving ?? 0) !== 0,
+    ...(inForce === undefined ? {} : { inForce }),
+    ...(slot.ended === undefined ? {} : { ended: slot.ended }),
+    ...(slot.life === 'up' || slot.life === 'frozen' || canComeBack(slot) ? {} : { isLost: true }),
+    log: status === undefined ? { compactedTo: 0, bootstrapTo: 0, cells: [] } : logView(status, detail),
+  };
+}

@@ -1,0 +1,51 @@
+/** What makes a lesson hard to follow, though it can be played. Ours have none of it (lessons.test.ts). */
+
+import type { Beat, Lesson, LessonProblem } from '#runtime/lessons/lesson.ts';
+import type { PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import type { LessonText } from '#protocol/lesson.ts';
+
+const BEATS_MAX = 10;
+const WORDS_MAX = 25;
+/** Of what a beat begins with. */
+const BEAT_WORDS_MAX = 30;
+/** A language that writes no spaces between its words: characters that take as long as one of them. */
+const CHARACTERS = 2;
+
+/** Says what could be better, each with its line. */
+export function adviceOn(lesson: Lesson, { beats }: PlayedLesson): readonly LessonProblem[] {
+  const advice: LessonProblem[] = [];
+  const say = (line: number, message: string): void => void advice.push({ type: 'error', line, message });
+  const extra = lesson.beats[BEATS_MAX];
+  if (extra !== undefined) say(extra.line, `${lesson.beats.length} beats: ${BEATS_MAX} are enough for one lesson`);
+  for (const { line, text } of [{ line: 1, text: lesson.title }, ...lesson.beats.flatMap(textsOf)]) {
+    for (const language of lesson.languages) {
+      const said = text[language];
+      if (said === undefined) say(line, `not said in ${language}`);
+      else for (const sentence of sentencesOf(said)) if (wordsOf(sentence) > WORDS_MAX) say(line, `a long sentence: ${sentence}`);
+    }
+  }
+  for (const { line, text } of lesson.beats)
+    for (const said of Object.values(text)) if (wordsOf(said) > BEAT_WORDS_MAX) say(line, `more than one breath: ${said}`);
+  for (const [i, beat] of lesson.beats.entries()) {
+    if (beat.type !== 'predict') continue;
+    const wrong = beat.answers.filter(({ idea }, n) => idea === undefined && beats[i]?.choices[n]?.isTrue === false);
+    for (const { line } of wrong) say(line, 'idea: is missing, which says what those thought who choose this');
+  }
+  return advice;
+}
+
+function textsOf(beat: Beat): readonly { readonly line: number; readonly text: LessonText }[] {
+  const at = (text: LessonText | undefined, line = beat.line) => (text === undefined ? [] : [{ line, text }]);
+  const own = [...at(beat.text), ...at(beat.because)];
+  if (beat.type === 'do') return [...own, ...at(beat.hint)];
+  if (beat.type !== 'predict') return own;
+  return [...own, ...beat.answers.flatMap(({ line, text, idea }) => [...at(text, line), ...at(idea, line)]), ...at(beat.click?.idea)];
+}
+
+const sentencesOf = (text: string): readonly string[] =>
+  text.split(/(?<=[.!?:;]["”)]?)\s+|(?<=[。！？：；][”）]?)/).filter((each) => each !== '');
+
+function wordsOf(text: string): number {
+  const dense = text.match(/[\u3040-\u30ff\u3400-\u9fff]/g)?.length ?? 0;
+  return dense > 0 ? dense / CHARACTERS : text.split(/\s+/).length;
+}

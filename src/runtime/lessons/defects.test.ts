@@ -1,0 +1,44 @@
+/** Defects and surprises of etcd, each played by its own way: what it says is seen must come out of the run. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+
+import { adviceOn } from '#runtime/lessons/advice.ts';
+import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
+import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { DEFECT_IDS, defectFile } from '#protocol/defects.ts';
+
+const FOLDER = new URL('../../../content/known-issues/', import.meta.url);
+
+/** What clients must have heard, where no line of the run itself holds it. */
+const HEARD: Readonly<Record<string, RegExp>> = {
+  'issue-15271': /"mod_revision":"33"/,
+  'issue-18089': /^PUT\na\n2$/m,
+  'issue-8980': /no leader/,
+};
+/** What they must not have heard. */
+const UNHEARD: Readonly<Record<string, RegExp>> = { 'issue-18089': /DELETE/ };
+
+describe('the defects', () => {
+  it('lists what lies in its folder', () => {
+    const files = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).map((file) => file.replace('\\', '/'));
+    expect(files.toSorted()).toEqual(['mended', ...DEFECT_IDS.map(defectFile)].toSorted());
+  });
+
+  it.each(DEFECT_IDS)('%s', (id) => {
+    const text = readFileSync(new URL(defectFile(id), FOLDER), 'utf8');
+    expect(text).toMatch(/^see: Reported: /m);
+    expect(text, 'whether it is mended').toMatch(/^because: .*(?:still (?:works )?so|no(?:t a)? defect|(?:mended in|since) 3\.\d)/im);
+    const read = readLesson(text);
+    if (read.type === 'error') throw new Error(`${id}:${read.line}: ${read.message}`);
+    const { lesson } = read;
+    const played = playLessonSync(lesson);
+    expect(played.problem).toBeUndefined();
+    expect(lesson.beats.map(({ type }) => type)).toEqual(['see', 'understand']);
+    expect(lesson.languages).toEqual(['en', 'zh-CN']);
+    expect(adviceOn(lesson, played)).toEqual([]);
+    expect(lesson.source?.['en']).toBe(`https://github.com/etcd-io/etcd/issues/${id.replace('issue-', '')}`);
+    const heard = played.beats.flatMap((beat) => beat.heard.map(({ answer }) => answer)).join('\n');
+    expect(heard).toMatch(HEARD[id] ?? /^/);
+    if (UNHEARD[id] !== undefined) expect(heard).not.toMatch(UNHEARD[id]);
+  });
+});

@@ -1,0 +1,129 @@
+/**
+ * The lines of a lesson, taken apart: what is said (`word: text`, with its translations below it), and the scenario
+ * that is left when that is taken out.
+ */
+
+import { parseScenarioLine } from '#terminal/scenario-line.ts';
+import { lastLineOfCommand } from '#terminal/shell/parse.ts';
+import type { LessonProblem } from '#runtime/lessons/lesson.ts';
+import type { LessonText } from '#protocol/lesson.ts';
+
+/** Words that begin a line of a lesson, as docs/lessons.md explains them. */
+const WORDS = [
+  'lesson',
+  'chapter',
+  'belief',
+  'language',
+  'source',
+  'see',
+  'predict',
+  'do',
+  'understand',
+  'because',
+  'moment',
+  'pace',
+  'show',
+  'draw',
+  'decided',
+  'answer',
+  'click',
+  'if',
+  'ever',
+  'never',
+  'idea',
+  'rule',
+  'again',
+  'goal',
+  'hint',
+  'keep',
+  'take',
+] as const;
+export type LessonWord = (typeof WORDS)[number];
+
+/** Something that a lesson says. */
+export interface Said {
+  readonly word: LessonWord;
+  readonly line: number;
+  /** As it stands behind the word. */
+  readonly value: string;
+  /** The same in all its languages. */
+  readonly text: LessonText;
+}
+
+export interface LessonLines {
+  readonly type: 'ok';
+  readonly said: readonly Said[];
+  /** See {@link Lesson.script}. */
+  readonly script: string;
+  readonly languages: readonly string[];
+  /** Lines with nothing but `---`. */
+  readonly separators: readonly number[];
+}
+
+/** Characters of a file. */
+const CHARACTERS_MAX = 200_000;
+const FIRST_LANGUAGE = 'en';
+const LANGUAGE = /^[a-z]{2,3}(-[A-Za-z0-9]{2,8})*$/;
+
+const linesOf = (text: string): readonly string[] => text.replace(/^\uFEFF/, '').split(/\r?\n/);
+
+/** Whether a text is meant as a lesson: its first line that is neither empty nor a comment says so. */
+export function isLesson(text: string): boolean {
+  const first = linesOf(text.slice(0, CHARACTERS_MAX)).find((line) => line.trim() !== '' && !line.trim().startsWith('#'));
+  return first !== undefined && /^\s*lesson:/.test(first);
+}
+
+const wordOf = (text: string): LessonWord | undefined => WORDS.find((word) => word === text);
+const problem = (line: number, message: string): LessonProblem => ({ type: 'error', line, message });
+
+/** Takes a lesson apart. */
+export function readLines(text: string): LessonLines | LessonProblem {
+  if (text.length > CHARACTERS_MAX) return problem(1, `a lesson has at most ${CHARACTERS_MAX} characters`);
+  const lines = linesOf(text);
+  const said: { readonly word: LessonWord; readonly line: number; readonly value: string; readonly others: Map<string, string> }[] = [];
+  const script = [...lines];
+  const separators: number[] = [];
+  for (let at = 0; at < lines.length; at++) {
+    if (/^\s*-{3,}\s*$/.test(lines[at] ?? '')) {
+      separators.push(at + 1);
+      script[at] = '';
+      continue;
+    }
+    const found = /^\s*([A-Za-z][A-Za-z0-9-]*):(?:\s+(?!\s)(.*))?$/.exec(lines[at] ?? '');
+    if (found === null) {
+      const end = endOfCommand(lines, at);
+      if (typeof end !== 'number') return end;
+      at = end;
+      continue;
+    }
+    const [, name = '', value = ''] = found;
+    script[at] = '';
+    if (value.trim() === '') return problem(at + 1, `something must follow ${name}:`);
+    const word = wordOf(name);
+    const last = said.at(-1);
+    if (word !== undefined) said.push({ word, line: at + 1, value: value.trim(), others: new Map() });
+    else if (last !== undefined && LANGUAGE.test(name) && (said.length === 1 || said[0]?.others.has(name) === true))
+      last.others.set(name, value.trim());
+    else return problem(at + 1, `${name}: is no word of a lesson, nor a language of its title. The words are ${WORDS.join(', ')}`);
+  }
+  const own = said.find(({ word }) => word === 'language')?.value ?? FIRST_LANGUAGE;
+  return {
+    type: 'ok',
+    said: said.map(({ word, line, value, others }) => ({ word, line, value, text: { [own]: value, ...Object.fromEntries(others) } })),
+    script: script.join('\n'),
+    separators,
+    languages: [own, ...(said[0]?.others.keys() ?? [])],
+  };
+}
+
+/**
+ * Index of the last line of the command that begins at one; lines of a loop that is open belong to it, whatever they
+ * look like.
+ */
+function endOfCommand(lines: readonly string[], first: number): number | LessonProblem {
+  const parsed = parseScenarioLine(lines[first] ?? '');
+  if (parsed.type === 'error') return problem(first + 1, parsed.message);
+  if (parsed.body.type !== 'command' || !parsed.body.open) return first;
+  const last = lastLineOfCommand(parsed.body.line, lines, first);
+  return typeof last === 'string' ? problem(first + 1, last) : last;
+}

@@ -1,0 +1,46 @@
+/**
+ * Every lesson of the course, played by its own way: what it asks, what it wants done and what it says must come out of
+ * the run.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+
+import { adviceOn } from '#runtime/lessons/advice.ts';
+import { checkRules, playLessonSync } from '#runtime/lessons/check-lesson.ts';
+import { isQuiz } from '#runtime/lessons/lesson.ts';
+import { readLesson } from '#runtime/lessons/read-lesson.ts';
+import { isOfCourse } from '#protocol/lesson.ts';
+import { SCENARIO_IDS } from '#protocol/scenario.ts';
+import { nonEmpty } from '#base/testing/non-empty.ts';
+
+const FOLDER = new URL('../../../content/lessons/', import.meta.url);
+const SCENARIOS = new URL('../../../content/scenarios/', import.meta.url);
+
+const FILES = nonEmpty(readdirSync(FOLDER), 'lessons');
+
+describe('the lessons of the course', () => {
+  it.each([...FILES, ...SCENARIO_IDS.map((id) => `${id}.play`)])('%s', (file) => {
+    const read = readLesson(readFileSync(new URL(file, isOfCourse(file) ? FOLDER : SCENARIOS), 'utf8'));
+    if (read.type === 'error') throw new Error(`${file}:${read.line}: ${read.message}`);
+    const { lesson } = read;
+    const played = playLessonSync(lesson);
+    expect(played.problem).toBeUndefined();
+    expect(played.beats).toHaveLength(lesson.beats.length);
+    expect(lesson.languages).toEqual(['en', 'zh-CN']);
+    expect(adviceOn(lesson, played)).toEqual([]);
+    expect(checkRules(lesson, played)).toEqual([]);
+    const named = lesson.beats.flatMap((beat) => (beat.type === 'predict' ? beat.again : []));
+    for (const name of named) expect(FILES).toContain(`${name}.play`);
+    // Of a quiz every question says where it is explained.
+    if (isQuiz(lesson)) for (const beat of lesson.beats) expect(beat.type === 'predict' ? beat.again : [beat]).not.toEqual([]);
+  });
+
+  it('ends each chapter with a quiz', () => {
+    const lessons = FILES.sort().flatMap((file) => {
+      const read = readLesson(readFileSync(new URL(file, FOLDER), 'utf8'));
+      return read.type === 'ok' ? [read.lesson] : [];
+    });
+    const ends = lessons.filter(({ chapter }, i) => chapter?.['en'] !== lessons[i + 1]?.chapter?.['en']);
+    expect(ends.map(isQuiz)).toEqual([true, true, true, true, true, true]);
+  });
+});

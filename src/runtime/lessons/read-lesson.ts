@@ -1,0 +1,233 @@
+/** Text → lesson, or what is wrong with it and where. Nothing is played here. */
+
+import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
+import { BROKEN_RULES } from '#base/broken-rule.ts';
+import type {
+  AnswerCondition,
+  Beat,
+  Lesson,
+  LessonAnswer,
+  LessonClick,
+  LessonCondition,
+  LessonProblem,
+  SayingBeat,
+} from '#runtime/lessons/lesson.ts';
+import { readLines, type LessonWord, type Said } from '#runtime/lessons/lesson-lines.ts';
+import { readDrawing } from '#analysis/reachability/read-drawing.ts';
+import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
+import { DECIDED_QUESTIONS, LESSON_PANELS, type DecidedQuestion, type LessonPanel } from '#protocol/lesson.ts';
+
+export type LessonResult = { readonly type: 'ok'; readonly lesson: Lesson } | LessonProblem;
+
+const BEATS = ['see', 'predict', 'do', 'understand'] as const;
+const HEAD: readonly LessonWord[] = ['lesson', 'chapter', 'belief', 'language', 'source'];
+const OF_EACH_BEAT: readonly LessonWord[] = ['because', 'source', 'moment', 'pace', 'show', 'draw', 'decided'];
+/** What may stand in a beat besides. */
+const OF_BEAT: Readonly<Record<(typeof BEATS)[number], readonly LessonWord[]>> = {
+  see: [],
+  understand: [],
+  predict: ['answer', 'click', 'if', 'ever', 'never', 'idea', 'rule', 'again'],
+  do: ['goal', 'hint', 'keep', 'take'],
+};
+/** What may stand more than once. */
+const REPEATED: readonly LessonWord[] = ['answer', 'if', 'ever', 'never', 'idea'];
+const BEATS_MAX = 50;
+/** Answers are chosen by the keys 1 to 9. */
+const ANSWERS_MAX = 9;
+
+/** Ends the reading; caught where it began. */
+class Wrong extends Error {
+  readonly line: number;
+  constructor(line: number, message: string) {
+    super(message);
+    this.line = line;
+  }
+}
+
+const isBeat = (word: LessonWord): word is (typeof BEATS)[number] => BEATS.some((beat) => beat === word);
+
+/** Reads a lesson. */
+export function readLesson(text: string): LessonResult {
+  const lines = readLines(text);
+  if (lines.type === 'error') return lines;
+  const { said, script, languages, separators } = lines;
+  try {
+    const firstBeat = said.findIndex(({ word }) => isBeat(word));
+    const [title, ...head] = said.slice(0, firstBeat === -1 ? undefined : firstBeat);
+    if (title?.word !== 'lesson') throw new Wrong(1, 'a lesson begins with lesson: and its title');
+    hold([title, ...head], HEAD, 'before the first beat');
+    if (firstBeat === -1) throw new Wrong(title.line, `a lesson needs a beat: ${BEATS.join(', ')}`);
+    const beats: Beat[] = [];
+    for (let at = firstBeat; at < said.length;) {
+      const next = said.findIndex(({ word }, i) => i > at && isBeat(word));
+      const end = next === -1 ? said.length : next;
+      beats.push(readBeat(said.slice(at, end)));
+      at = end;
+    }
+    if (beats.length > BEATS_MAX) throw new Wrong(beats[BEATS_MAX]?.line ?? 1, `a lesson has at most ${BEATS_MAX} beats`);
+    const idle = separators.find((line) => line < (beats[0]?.line ?? 0) || line > (beats.at(-1)?.line ?? 0));
+    if (idle !== undefined) throw new Wrong(idle, '--- stands between two beats: what follows it is played unseen, up to the next');
+    const of = (word: LessonWord) => head.find((each) => each.word === word)?.text;
+    const lesson = {
+      title: title.text,
+      chapter: of('chapter'),
+      belief: of('belief'),
+      source: of('source'),
+      languages,
+      beats,
+      separators,
+      script,
+    };
+    return { type: 'ok', lesson };
+  } catch (error) {
+    if (error instanceof Wrong) return { type: 'error', line: error.line, message: error.message };
+    throw error;
+  }
+}
+
+/** Refuses what does not belong there, and what stands there twice. */
+function hold(said: readonly Said[], allowed: readonly LessonWord[], where: string): void {
+  for (const [i, { word, line }] of said.entries()) {
+    if (!allowed.includes(word)) throw new Wrong(line, `${word}: does not belong ${where}`);
+    const isSecond = said.slice(0, i).some((each) => each.word === word);
+    if (isSecond && !REPEATED.includes(word)) throw new Wrong(line, `${word}: stands there twice`);
+  }
+}
+
+function readBeat([first, ...rest]: readonly Said[]): Beat {
+  if (first === undefined || !isBeat(first.word)) throw new TypeError('a beat begins with its word');
+  const { word: type, line, text } = first;
+  hold(rest, [...OF_EACH_BEAT, ...OF_BEAT[type]], `in the beat ${type}:`);
+  const find = (word: LessonWord): Said | undefined => rest.find((each) => each.word === word);
+  const [moment, pace, show, draw] = [find('moment'), find('pace'), find('show'), find('draw')];
+  const decided = find('decided');
+  const base: Omit<SayingBeat, 'type'> = {
+    line,
+    text,
+    because: find('because')?.text,
+    source: find('source')?.text,
+    moment: moment === undefined ? undefined : readCondition(moment),
+    pace: pace === undefined ? undefined : readPace(pace),
+    show: show === undefined ? undefined : readPanels(show),
+    draw: draw === undefined ? undefined : drawnState(draw),
+    decided: decided === undefined ? undefined : readDecided(decided),
+  };
+  switch (type) {
+    case 'see':
+    case 'understand':
+      return { type, ...base };
+    case 'do': {
+      const goal = find('goal');
+      if (goal === undefined) throw new Wrong(line, 'do: needs a goal:');
+      const keep = find('keep');
+      if (keep !== undefined && keep.value !== 'data') throw new Wrong(keep.line, 'keep: is data: no confirmed value may be lost');
+      const hint = find('hint')?.text;
+      return { type, ...base, goal: readCondition(goal), hint, keepsData: keep !== undefined, takes: readMember(find('take')) };
+    }
+    case 'predict': {
+      return { type, ...base, ...readAnswers(line, rest), rule: readRule(find('rule')), again: readNames(find('again')) };
+    }
+  }
+}
+
+function readCondition({ value, line }: Said): LessonCondition {
+  const parsed = parsePredicate(value, { events: EVENT_KINDS });
+  if (parsed.type === 'error') throw new Wrong(line, parsed.message);
+  return { line, text: value, predicate: parsed.predicate };
+}
+
+function readMember(take: Said | undefined): string | undefined {
+  if (take !== undefined && !/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(take.value))
+    throw new Wrong(take.line, 'take: is the name of the member that the learner decides for, such as etcd-3');
+  return take?.value;
+}
+
+function readPace({ value, line }: Said): number {
+  const [, over = '', under = '1'] = /^(\d{1,4}(?:\.\d{1,4})?)(?:\/(\d{1,4}))?$/.exec(value) ?? [];
+  const pace = Number(over) / Number(under);
+  if (over === '' || !Number.isFinite(pace) || pace < 0.0001 || pace > 100)
+    throw new Wrong(line, 'pace: is a number or a fraction, such as 1/50: virtual seconds in one second');
+  return pace;
+}
+
+const listOf = (text: string, separator: string): string[] => text.split(separator).map((item) => item.trim());
+
+/** Members stand in one line here. */
+function drawnState({ value, line }: Said): string {
+  const text = listOf(value, ';').join('\n');
+  const read = readDrawing(text);
+  if (read.type === 'error') throw new Wrong(line, `draw: ${read.message}`);
+  return text;
+}
+
+function readDecided({ value, line }: Said): DecidedQuestion {
+  const question = DECIDED_QUESTIONS.find((each) => each === value);
+  if (question === undefined) throw new Wrong(line, `decided: is one of ${DECIDED_QUESTIONS.join(', ')}`);
+  return question;
+}
+
+function readPanels({ value, line }: Said): readonly LessonPanel[] {
+  if (value === 'stage') return [];
+  return listOf(value, ',').map((name) => {
+    const panel = LESSON_PANELS.find((each) => each === name);
+    if (panel === undefined) throw new Wrong(line, `show: is stage, or some of ${LESSON_PANELS.join(', ')}`);
+    return panel;
+  });
+}
+
+function readRule(said: Said | undefined): (typeof BROKEN_RULES)[number] | undefined {
+  const rule = BROKEN_RULES.find((each) => each === said?.value);
+  if (said !== undefined && rule === undefined) throw new Wrong(said.line, `rule: is one of ${BROKEN_RULES.join(', ')}`);
+  return rule;
+}
+
+/** Names of lessons. Whether they are there is for who has the course. */
+function readNames(said: Said | undefined): readonly string[] {
+  const names = said === undefined ? [] : listOf(said.value, ',');
+  const wrong = names.find((name) => !/^[\w-]+$/.test(name));
+  if (said !== undefined && wrong !== undefined)
+    throw new Wrong(said.line, 'again: names lessons of the course, such as 03-first-election');
+  return names;
+}
+
+/** Answers and a click, each with what stands between it and the next. */
+function readAnswers(
+  line: number,
+  said: readonly Said[],
+): { readonly answers: readonly LessonAnswer[]; readonly click: LessonClick | undefined } {
+  const answers: LessonAnswer[] = [];
+  let click: LessonClick | undefined;
+  const owned = new Set<Said>();
+  for (const [i, first] of said.entries()) {
+    if (first.word !== 'answer' && first.word !== 'click') continue;
+    const next = said.findIndex(({ word }, at) => at > i && (word === 'answer' || word === 'click'));
+    const own = said.slice(i + 1, next === -1 ? undefined : next);
+    for (const each of own) owned.add(each);
+    const conditions = own.flatMap((each) => conditionOf(each, first));
+    if (conditions.length === 0)
+      throw new Wrong(first.line, `${first.word}: needs a condition below it: if:, ever: or never:. The run decides what is true`);
+    const idea = own.find(({ word }) => word === 'idea')?.text;
+    if (first.word === 'answer') answers.push({ line: first.line, text: first.text, conditions, idea });
+    else if (first.value === 'member' || first.value === 'entry') click = { line: first.line, on: first.value, conditions, idea };
+    else throw new Wrong(first.line, 'click: is member or entry');
+  }
+  const stray = said.find((each) => ['if', 'ever', 'never', 'idea'].includes(each.word) && !owned.has(each));
+  if (stray !== undefined) throw new Wrong(stray.line, `${stray.word}: belongs below an answer:`);
+  if (click !== undefined && answers.length > 0) throw new Wrong(click.line, 'a question is answered by a click or by one of its answers');
+  if (click === undefined && answers.length < 2) throw new Wrong(line, 'predict: needs two answers at least, or a click:');
+  if (answers.length > ANSWERS_MAX) throw new Wrong(line, `a question has at most ${ANSWERS_MAX} answers`);
+  return { answers, click };
+}
+
+function conditionOf({ word, value, line }: Said, of: Said): readonly AnswerCondition[] {
+  if (word !== 'if' && word !== 'ever' && word !== 'never') return [];
+  if (of.word === 'click' && !IT.test(value)) throw new Wrong(line, 'the condition of a click says it for what was clicked: leader = it');
+  const parsed = parsePredicate(withIt(value, '1'), { events: EVENT_KINDS });
+  if (parsed.type === 'error') throw new Wrong(line, parsed.message);
+  return [{ when: word, line, text: value }];
+}
+
+const IT = /(?<=^|[\s(=])it(?=$|[\s)])/;
+
+/** A condition of a click, with what was clicked in the place of `it`. */
+export const withIt = (condition: string, it: string): string => condition.replaceAll(new RegExp(IT, 'g'), it);

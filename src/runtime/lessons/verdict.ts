@@ -1,0 +1,76 @@
+/** Which answers to a question the run makes true. */
+
+import type { AnswerCondition, AskingBeat, LessonProblem } from '#runtime/lessons/lesson.ts';
+import { withIt } from '#runtime/lessons/read-lesson.ts';
+import { watchOf, type Watch } from '#runtime/lessons/watch.ts';
+import type { Steps } from '#sim/hosts/demands.ts';
+import type { World } from '#sim/world/world.ts';
+
+/**
+ * What can be chosen, and whether it is true. Answers are named by their number from 1, a click by what was clicked.
+ */
+export interface Choice {
+  readonly name: string;
+  readonly isTrue: boolean;
+}
+
+interface Candidate {
+  readonly name: string;
+  readonly conditions: readonly { readonly when: AnswerCondition['when']; readonly watch: Watch }[];
+}
+
+/** Entries that a question by a click may mean: the newest ones. */
+const ENTRIES_MAX = 40;
+
+/** Mutable; looks on while the commands of one question are played. */
+export class Grader {
+  readonly #candidates: readonly Candidate[];
+
+  private constructor(candidates: readonly Candidate[]) {
+    this.#candidates = candidates;
+  }
+
+  /** @param world as it is when the question is asked */
+  static begin(beat: AskingBeat, world: World, violations: () => readonly string[]): Grader | LessonProblem {
+    const candidates: Candidate[] = [];
+    for (const { name, conditions } of choicesOf(beat, world)) {
+      const watched: Candidate['conditions'][number][] = [];
+      for (const { when, text, line } of conditions) {
+        const watch = watchOf(text, world, violations);
+        if (typeof watch === 'string') return { type: 'error', line, message: watch };
+        watched.push({ when, watch });
+      }
+      candidates.push({ name, conditions: watched });
+    }
+    return new Grader(candidates);
+  }
+
+  /** An instant was played. */
+  *played(world: World, actors: readonly number[]): Steps<void> {
+    for (const { conditions } of this.#candidates)
+      for (const { when, watch } of conditions) if (when !== 'if') yield* watch.played(world, actors);
+  }
+
+  /** All was played. */
+  *judge(world: World): Steps<readonly Choice[]> {
+    const choices: Choice[] = [];
+    for (const { name, conditions } of this.#candidates) {
+      let isTrue = true;
+      for (const { when, watch } of conditions) isTrue &&= when === 'if' ? yield* watch.holds(world) : watch.hasHeld === (when === 'ever');
+      choices.push({ name, isTrue });
+    }
+    return choices;
+  }
+}
+
+function choicesOf(beat: AskingBeat, world: World): readonly { readonly name: string; readonly conditions: readonly AnswerCondition[] }[] {
+  const { answers, click } = beat;
+  if (click === undefined) return answers.map(({ conditions }, i) => ({ name: `${i + 1}`, conditions }));
+  const { slots } = world.core;
+  const last = Math.max(0, ...slots.map(({ status }) => status?.lastIndex ?? 0));
+  const names =
+    click.on === 'member'
+      ? slots.map(({ name }) => name)
+      : Array.from({ length: Math.min(last, ENTRIES_MAX) }, (_, i) => `${Math.max(0, last - ENTRIES_MAX) + i + 1}`);
+  return names.map((name) => ({ name, conditions: click.conditions.map((each) => ({ ...each, text: withIt(each.text, name) })) }));
+}

@@ -1,0 +1,44 @@
+/** Calls of etcd's services through its JSON gateway. */
+
+import { messageFromJson } from '#etcd/api/json/decode.ts';
+import { messageToJson } from '#etcd/api/json/encode.ts';
+import { GATEWAY_ROUTES } from '#etcd/api/json/gateway.ts';
+import type { Method } from '#etcd/api/rpc.ts';
+import type { GatewayTrouble } from '#runtime/remote/gateway.ts';
+import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+
+const PATHS: ReadonlyMap<string, string> = new Map(Array.from(GATEWAY_ROUTES, ([path, method]) => [method.path, `/v3${path}`]));
+
+/** Where the gateway has a method, by its gRPC path. */
+export const gatewayPathOf = (method: string): string | undefined => PATHS.get(method);
+
+export const toJson = (method: Pick<Method, 'requestType'>, request: object): unknown =>
+  JSON.parse(messageToJson(method.requestType, request));
+
+/** Undefined if the text does not match the schema. */
+export function fromJson<Response>(
+  method: Pick<Method<unknown, Response>, 'responseType' | 'response'>,
+  text: string,
+): Response | undefined {
+  const read = messageFromJson(method.responseType, text);
+  return read.type === 'ok' ? (read.message as Response) : undefined; // it is read by the schema that the type is generated from
+}
+
+/** Asks a member, by its id. */
+export async function callMember<Request extends object, Response>(
+  reader: RealClusterReader,
+  member: string,
+  method: Method<Request, Response>,
+  request: Partial<Request> = {},
+): Promise<{ readonly trouble: GatewayTrouble } | { readonly answer: Response }> {
+  const given = await reader.ask(member, gatewayPathOf(method.path) ?? '', toJson(method, method.request.create(request)));
+  if (given.type === 'trouble') return { trouble: given };
+  const answer = fromJson(method, given.text);
+  return answer === undefined ? { trouble: { type: 'trouble', kind: 'not-etcd', detail: 'its answer is none of etcd' } } : { answer };
+}
+
+/** The fields common to all answers to the data views. */
+export const answered = (
+  member: string,
+  trouble?: GatewayTrouble,
+): { readonly at: number; readonly member: string; readonly error: string | undefined } => ({ at: 0, member, error: trouble?.detail });

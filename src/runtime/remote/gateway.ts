@@ -1,0 +1,96 @@
+/** Requests to one endpoint and their results, independent of the transport (Node or browser). */
+
+import type { ApiError } from '#etcd/api/errors.ts';
+import type { Trouble } from '#protocol/attached.ts';
+
+export type GatewayAnswer =
+  | { readonly type: 'ok'; readonly text: string }
+  /** `code`: gRPC's, where the endpoint said one. */
+  | { readonly type: 'trouble'; readonly kind: Trouble; readonly detail: string; readonly code?: number };
+
+/** A failed request. */
+export type GatewayTrouble = Extract<GatewayAnswer, { readonly type: 'trouble' }>;
+
+export interface GatewayQuestion {
+  readonly url: string;
+  readonly path: string;
+  /** Of a POST, as plain data; undefined: a GET. */
+  readonly body: unknown;
+  readonly token: string | undefined;
+  /** How long an answer is waited for. */
+  readonly millis: number;
+  /** For a stream: whether to stop after this line. On a timeout, the lines received so far are the answer. */
+  readonly until?: ((line: string) => boolean) | undefined;
+}
+
+/** Sends one request, without retries or redirects. */
+export type AskGateway = (question: GatewayQuestion) => Promise<GatewayAnswer>;
+
+/** Size limit of a response body. */
+export const ANSWER_BYTES_MAX = 32 * 1024 * 1024;
+
+/** Collects the body of one response. Mutable. */
+export class ResponseBuffer {
+  readonly #until: ((line: string) => boolean) | undefined;
+  text = '';
+  #read = 0;
+
+  constructor(until: GatewayQuestion['until']) {
+    this.#until = until;
+  }
+
+  /** @returns whether nothing more is wanted */
+  add(part: string): boolean {
+    this.text += part;
+    if (this.text.length > ANSWER_BYTES_MAX) return true;
+    if (this.#until === undefined) return false;
+    for (let end = this.text.indexOf('\n', this.#read); end !== -1; end = this.text.indexOf('\n', this.#read)) {
+      const line = this.text.slice(this.#read, end);
+      this.#read = end + 1;
+      if (this.#until(line)) return true;
+    }
+    return false;
+  }
+
+  /** The answer, with this status. */
+  answer(status: number): GatewayAnswer {
+    return this.text.length > ANSWER_BYTES_MAX ? TOO_LARGE : answerOf(status, this.text);
+  }
+}
+
+export const TOO_LARGE: GatewayTrouble = { type: 'trouble', kind: 'too-large', detail: `more than ${ANSWER_BYTES_MAX} bytes` };
+
+export const timedOut = (millis: number): GatewayTrouble => ({ type: 'trouble', kind: 'silent', detail: `no answer in ${millis} ms` });
+
+/** Whether a request failed with this error of etcd. */
+export const isError = (answer: GatewayAnswer, { message }: ApiError): boolean => answer.type === 'trouble' && answer.detail === message;
+
+/** Limits how much of an unknown error page is quoted. */
+const EXCERPT_LENGTH = 200;
+
+/** Message and code of a gateway error; undefined for any other body. */
+function refusalIn(text: string): { readonly detail: string; readonly code?: number } | undefined {
+  try {
+    const said: unknown = JSON.parse(text);
+    if (typeof said !== 'object' || said === null) return undefined;
+    const code = 'code' in said && typeof said.code === 'number' ? { code: said.code } : {};
+    if ('message' in said && typeof said.message === 'string') return { detail: said.message, ...code };
+    return 'error' in said && typeof said.error === 'string' ? { detail: said.error, ...code } : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Classifies an HTTP response. */
+function answerOf(status: number, text: string): GatewayAnswer {
+  if (status === 200) return { type: 'ok', text };
+  if (text.includes('HTTP request to an HTTPS server')) return { type: 'trouble', kind: 'wants-tls', detail: text.trim() };
+  if (text.startsWith('CommonName of client')) return { type: 'trouble', kind: 'common-name', detail: text.trim() };
+  const refusal = refusalIn(text);
+  // 404 is either an etcd error (such as an unknown lease) or an unknown path.
+  if (refusal !== undefined && (status !== 404 || (refusal.code !== undefined && refusal.detail.startsWith('etcdserver'))))
+    return { type: 'trouble', kind: 'said', ...refusal };
+  if (status < 400 || status === 404) return { type: 'trouble', kind: 'not-etcd', detail: `HTTP ${status}` };
+  // etcd or a proxy may send any other status for many reasons, so quote the response instead of guessing.
+  return { type: 'trouble', kind: 'failed', detail: `HTTP ${status} ${text.slice(0, EXCERPT_LENGTH)}`.trim() };
+}

@@ -1,0 +1,97 @@
+/** The data views' questions, put to a member of a real cluster. Each is answered from its own store. */
+
+import { ERRORS } from '#etcd/api/errors.ts';
+import {
+  VALUE_BYTES_MAX,
+  type AnswerTo,
+  type AuthQuery,
+  type ChangesAnswer,
+  type ChangesQuery,
+  type LeasesQuery,
+  type RangeAnswer,
+  type RangeQuery,
+  type StoredChange,
+  type StoredKey,
+  type WatchersQuery,
+} from '#protocol/data/data.ts';
+import { answered } from '#runtime/remote/call.ts';
+import { readPermittedRange, readRangeOf, type Kv } from '#runtime/remote/read-range.ts';
+import { readRevisions } from '#runtime/remote/read-revisions.ts';
+import { readLeases } from '#runtime/remote/read-leases.ts';
+import { readUsers } from '#runtime/remote/read-users.ts';
+import { readWatchers } from '#runtime/remote/read-watchers.ts';
+import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+
+/** What the page may ask for. */
+export type RealQuery = RangeQuery | ChangesQuery | LeasesQuery | WatchersQuery | AuthQuery;
+
+const KEYS_MAX = 10_000;
+const CHANGES_MAX = 100;
+/** A list of more keys than this is read without values. */
+const VALUES_MAX = 50;
+
+const storedKey = (kv: Kv): StoredKey => ({
+  key: kv.key,
+  value: kv.value.slice(0, VALUE_BYTES_MAX),
+  size: kv.value.length,
+  createRevision: kv.create_revision,
+  modRevision: kv.mod_revision,
+  version: kv.version,
+  lease: kv.lease,
+});
+
+async function readRange(reader: RealClusterReader, query: RangeQuery): Promise<RangeAnswer> {
+  const limit = Math.min(KEYS_MAX, Math.max(1, query.limit));
+  const keysOnly = query.keysOnly === true || (limit > VALUES_MAX && query.rangeEnd.length > 0);
+  const { result, readable } = await readPermittedRange(reader, { ...query, limit, keysOnly });
+  const common = { type: 'range' as const, compactRevision: 0, readable };
+  if ('trouble' in result) return { ...common, revision: 0, count: 0, keys: [], ...answered(query.member, result.trouble) };
+  const keys = result.kvs.map((kv) => ({ ...storedKey(kv), isValueOmitted: keysOnly }));
+  return { ...common, revision: result.header.revision, count: result.count, keys, ...answered(query.member) };
+}
+
+/**
+ * A key's versions since it was created, newest first: each says at which revision it was written, and the one before
+ * it was there until then. What was before a deletion no range tells.
+ */
+async function readChanges(reader: RealClusterReader, query: ChangesQuery): Promise<ChangesAnswer> {
+  const { member, key, before, limit } = query;
+  const wanted = Math.min(CHANGES_MAX, Math.max(1, limit));
+  const versions: Kv[] = [];
+  let revision = before === 0 ? 0 : before - 1;
+  let current = 0;
+  for (;;) {
+    const found = await readRangeOf(reader, { member, key, rangeEnd: new Uint8Array(0), revision, limit: 1 });
+    if ('trouble' in found) {
+      if (found.trouble.detail.includes(ERRORS.Compacted.message)) break;
+      return { type: 'changes', revision: 0, compactRevision: 0, more: false, changes: [], ...answered(member, found.trouble) };
+    }
+    current ||= found.header.revision;
+    const [kv] = found.kvs;
+    if (kv === undefined) break;
+    versions.push(kv);
+    if (kv.version <= 1 || versions.length > wanted) break;
+    revision = kv.mod_revision - 1;
+  }
+  const changes = versions.slice(0, wanted).map((kv, at): StoredChange => ({
+    ...storedKey(kv),
+    tombstone: false,
+    before: versions[at + 1]?.value.slice(0, VALUE_BYTES_MAX),
+  }));
+  return { type: 'changes', revision: current, compactRevision: 0, more: versions.length > wanted, changes, ...answered(member) };
+}
+
+export function readData(reader: RealClusterReader, query: RealQuery): Promise<AnswerTo<RealQuery>> {
+  switch (query.type) {
+    case 'range':
+      return readRange(reader, query);
+    case 'changes':
+      return query.rangeEnd.length === 0 ? readChanges(reader, query) : readRevisions(reader, query);
+    case 'leases':
+      return readLeases(reader, query);
+    case 'watchers':
+      return readWatchers(reader);
+    case 'auth':
+      return readUsers(reader, query);
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * Users and roles of a real cluster. etcd answers each of these questions through its Raft log, so they are asked only
+ * when somebody wants to know.
+ */
+
+import { ERRORS } from '#etcd/api/errors.ts';
+import { AuthService } from '#etcd/api/rpc.ts';
+import type { AuthAnswer, AuthQuery } from '#protocol/data/data.ts';
+import { answered, callMember } from '#runtime/remote/call.ts';
+import { isError, type GatewayTrouble } from '#runtime/remote/gateway.ts';
+import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+
+/** Of users, and of roles: each is an entry of the log. */
+const NAMES_MAX = 100;
+const KINDS = ['read', 'write', 'readwrite'] as const;
+
+export async function readUsers(reader: RealClusterReader, { member, offset = 0 }: AuthQuery): Promise<AuthAnswer> {
+  const failed = (trouble: GatewayTrouble): AuthAnswer => ({
+    type: 'auth',
+    enabled: false,
+    revision: 0,
+    users: [],
+    roles: [],
+    ...answered(member, trouble),
+  });
+  const users = await callMember(reader, member, AuthService.UserList);
+  if ('trouble' in users) return failed(users.trouble);
+  const roles = await callMember(reader, member, AuthService.RoleList);
+  if ('trouble' in roles) return failed(roles.trouble);
+  // A failed request must not look like a user without roles, or a role without permissions.
+  const troubles: GatewayTrouble[] = [];
+  return {
+    type: 'auth',
+    enabled: await isEnabled(reader, member),
+    next: offset + NAMES_MAX < Math.max(users.answer.users.length, roles.answer.roles.length) ? offset + NAMES_MAX : undefined,
+    revision: 0,
+    users: await Promise.all(
+      users.answer.users.slice(offset, offset + NAMES_MAX).map(async (name) => {
+        const response = await callMember(reader, member, AuthService.UserGet, { name });
+        if ('trouble' in response) troubles.push(response.trouble);
+        return { name, roles: 'trouble' in response ? [] : response.answer.roles };
+      }),
+    ),
+    roles: await Promise.all(
+      roles.answer.roles.slice(offset, offset + NAMES_MAX).map(async (role) => {
+        const response = await callMember(reader, member, AuthService.RoleGet, { role });
+        if ('trouble' in response) troubles.push(response.trouble);
+        const permissions = 'trouble' in response ? [] : response.answer.perm;
+        return {
+          name: role,
+          permissions: permissions.map(({ permType, key, rangeEnd }) => ({ kind: KINDS[permType], key, rangeEnd })),
+        };
+      }),
+    ),
+    ...answered(member, troubles[0]),
+  };
+}
+
+/** 3.4 has no call for it, but refuses to sign anybody in while it is off. */
+async function isEnabled(reader: RealClusterReader, member: string): Promise<boolean> {
+  const status = await callMember(reader, member, AuthService.AuthStatus);
+  if ('answer' in status) return status.answer.enabled;
+  const signedIn = await callMember(reader, member, AuthService.Authenticate);
+  return 'answer' in signedIn || !isError(signedIn.trouble, ERRORS.AuthNotEnabled);
+}

@@ -1,0 +1,187 @@
+/**
+ * Watches over what must hold, while a run is played on the page: after each instant what the members say of
+ * themselves, and each answer that a client gets. The checks are the cheap ones of the checker; the thorough ones,
+ * which read whole logs and histories, are the command line's (`npm run chaos`).
+ *
+ * The result depends only on the run and the time. Checks follow virtual time, never the page's frames, and
+ * checkpoints carry all of their state.
+ */
+
+import type { Bytes } from '#base/bytes.ts';
+import { asPlain, decodePlain, encodePlain, isPlainRecord, type Plain } from '#base/plain.ts';
+import type { LogAnswer } from '#etcd/server/contract/inspection.ts';
+import type { Inspection } from '#etcd/server/contract/step.ts';
+import { OperationLog } from '#runtime/feed/operations.ts';
+import { CELLS_MAX } from '#runtime/frame/member-detail.ts';
+import type { SavedBlock, SavedMap } from '#analysis/checker/report/bounded-map.ts';
+import { isRunning } from '#sim/state/world-core.ts';
+import { LiveChecks, type SavedLiveChecks } from '#analysis/checker/live/all.ts';
+import { LogCells, type LogCellView } from '#analysis/checker/raft/log-cells.ts';
+import type { Violation } from '#analysis/checker/report/violation.ts';
+import type { Slot } from '#sim/state/slot.ts';
+import type { World } from '#sim/world/world.ts';
+import { SAFETY_GROUPS, type SafetyGroup, type SafetyProperty, type SafetyView } from '#protocol/safety.ts';
+import type { Operations } from '#protocol/why/operations.ts';
+
+const GROUPS = Object.entries(SAFETY_GROUPS) as readonly (readonly [SafetyGroup, readonly SafetyProperty[]])[]; // the object's own keys
+const WATCHED = GROUPS.flatMap(([group, properties]) => properties.map((property) => [group, property] as const));
+
+/** Logs are compared at most once in this many virtual µs, because reading one is a round trip to a worker. */
+const LOG_INTERVAL_MICROS = 100_000;
+
+/** The version of {@link Memory}. A checkpoint with another version is treated as one without memory. */
+const MEMORY_FORM = 1;
+
+/** The parts of a checkpoint's view that belong to the checks. */
+export interface SavedSafety {
+  /** The verdicts so far (scoreboard.ts). */
+  readonly safety: Plain;
+  /** A {@link Memory}. Checkpoints of earlier releases and the state in a run file have none. */
+  readonly safetyMemory: Plain;
+}
+
+interface Memory {
+  readonly form: number;
+  /** An encoded {@link State}. */
+  readonly state: Bytes;
+  readonly blocks: readonly SavedBlock[];
+  readonly operations: Operations;
+}
+
+interface LogEnd {
+  readonly incarnation: number;
+  readonly lastIndex: number;
+  readonly lastTerm: number;
+}
+
+interface State {
+  readonly checks: SavedLiveChecks;
+  readonly logs: SavedMap;
+  readonly logEnds: readonly (readonly [number, LogEnd])[];
+  readonly nextLogsAt: number;
+}
+
+/** A request to read the end of a member's log. */
+export interface LogRead {
+  readonly actor: number;
+  readonly question: Inspection;
+  readonly check: (answer: Plain) => void;
+}
+
+/** Mutable; one for each run. */
+export class SafetyWatch {
+  readonly operations: OperationLog;
+  readonly #checks: LiveChecks;
+  readonly #logs: LogCells;
+  readonly #world: () => World | undefined;
+  /** The end of each member's log when it was last read. */
+  readonly #logEnds = new Map<number, LogEnd>();
+  #nextLogsAt = 0;
+
+  /** @param from the result of {@link save}, and the virtual µs of its checkpoint */
+  constructor(world: () => World | undefined, profile: string, from?: SavedSafety & { readonly played: number }) {
+    const memory = memoryOf(from?.safetyMemory);
+    this.operations = new OperationLog(memory?.operations ?? { since: Math.max(0, from?.played ?? 0), operations: [] });
+    this.#checks = new LiveChecks(
+      world,
+      profile,
+      { keeps: false, clockRateMax: 1 },
+      {
+        opened: (operation) => this.operations.opened(operation, world()?.core.slots[operation.member - 1]?.name),
+        closed: (operation) => this.operations.closed(operation),
+        watched: () => undefined,
+      },
+    );
+    this.#world = world;
+    this.#checks.board.load(from?.safety);
+    this.#logs = new LogCells(this.#checks.board);
+    if (memory === undefined) return;
+    const state = decodePlain(memory.state) as unknown as State; // written by save, behind a CRC
+    this.#checks.load(state.checks, memory.blocks);
+    this.#logs.load(state.logs, memory.blocks);
+    for (const [actor, end] of state.logEnds) this.#logEnds.set(actor, end);
+    this.#nextLogsAt = state.nextLogsAt;
+  }
+
+  /** What the world must tell. */
+  get listener(): LiveChecks['listener'] {
+    return this.#checks.listener;
+  }
+
+  save(): SavedSafety {
+    const blocks: SavedBlock[] = [];
+    const state: State = {
+      checks: this.#checks.save(blocks),
+      logs: this.#logs.save(blocks),
+      logEnds: [...this.#logEnds],
+      nextLogsAt: this.#nextLogsAt,
+    };
+    const memory: Memory = { form: MEMORY_FORM, state: encodePlain(asPlain(state)), blocks, operations: this.operations.save() };
+    return { safety: this.#checks.board.save(), safetyMemory: asPlain(memory) };
+  }
+
+  /** The properties that have been violated since the run began. */
+  get violated(): readonly string[] {
+    return this.#checks.board.violations.map(({ property }) => property);
+  }
+
+  /** First violations found since the last call. */
+  take(): readonly Violation[] {
+    return this.#checks.board.take();
+  }
+
+  view(): readonly SafetyView[] {
+    return WATCHED.map(([group, property]): SafetyView => {
+      const standing = this.#checks.board.standing(property);
+      const found = standing?.violation;
+      return {
+        property,
+        group,
+        state: standing === undefined ? 'unchecked' : found === undefined ? 'holds' : 'violated',
+        since: found?.at ?? standing?.since,
+        checks: standing?.checks ?? 0,
+        violation: found === undefined ? undefined : { ...found, events: found.events ?? [] },
+      };
+    });
+  }
+
+  /** Looks at members that did something at an instant (virtual µs). */
+  look(at: number, slots: readonly Slot[]): void {
+    for (const slot of slots) this.#checks.look(at, slot);
+  }
+
+  /** Returns the logs to read after an instant (virtual µs). The caller passes the answers to `check` in this order. */
+  logsDue(at: number): readonly LogRead[] {
+    if (at < this.#nextLogsAt) return NO_READS;
+    this.#nextLogsAt = at + LOG_INTERVAL_MICROS;
+    return (this.#world()?.core.slots ?? []).flatMap((slot): readonly LogRead[] => {
+      const { actor, name, cluster, incarnation, status } = slot;
+      if (status === undefined || !isRunning(slot)) return [];
+      const { firstIndex, lastIndex, lastTerm } = status;
+      const known = this.#logEnds.get(actor);
+      // Within a term a log only grows, so the entries before its previous end need no second look.
+      const hasOnlyGrown = known?.incarnation === incarnation && known.lastTerm === lastTerm && known.lastIndex <= lastIndex;
+      if (hasOnlyGrown && known.lastIndex === lastIndex) return [];
+      this.#logEnds.set(actor, { incarnation, lastIndex, lastTerm });
+      const from = Math.max(firstIndex, lastIndex - CELLS_MAX + 1, hasOnlyGrown ? known.lastIndex : 0);
+      const check = (answer: Plain): void => {
+        const log = answer as unknown as LogAnswer | undefined; // the member's answer to a `log` question
+        if (log !== undefined) this.lookAtLog(at, name, cluster?.id ?? '', log.cells);
+      };
+      return [{ actor, question: { type: 'log', from, to: lastIndex }, check }];
+    });
+  }
+
+  /** Looks at the end of a member's log. @param cluster hex */
+  lookAtLog(at: number, name: string, cluster: string, cells: readonly LogCellView[]): void {
+    // A restored cluster may have the id of the old one.
+    const restores = this.#world()?.core.slots.reduce((sum, slot) => sum + (slot.restores ?? 0), 0) ?? 0;
+    this.#logs.look(at, name, `${cluster} ${restores}`, cells);
+  }
+}
+
+const NO_READS: readonly LogRead[] = [];
+
+function memoryOf(saved: Plain): Memory | undefined {
+  return isPlainRecord(saved) && saved['form'] === MEMORY_FORM ? (saved as unknown as Memory) : undefined; // written by save, behind a CRC
+}

@@ -1,0 +1,130 @@
+import { describe, expect, it } from 'vitest';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+import { RunStore } from '#runtime/run/store.ts';
+import type { StoredRun } from '#runtime/run/stored-run.ts';
+import { utf8 } from '#base/bytes.ts';
+import { defaultRunOptions } from '#sim/run/options.ts';
+import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
+
+const spec = newRunSpec(7, { ...defaultRunOptions(), nodes: 5 });
+const heals = (count: number, from = 10): readonly TimedCommand[] =>
+  Array.from({ length: count }, (_, i) => ({ at: from + i, command: { type: 'heal' } }));
+const checkpoint = {
+  world: Uint8Array.of(1, 2),
+  members: [{ actor: 1, state: undefined, stateBlocks: [], diskBlocks: [], disk: Uint8Array.of(3) }],
+};
+
+const refused = (detail: string): never => {
+  throw new Error(detail);
+};
+
+async function stored(): Promise<{ readonly storage: FakeStorage; readonly store: RunStore }> {
+  const storage = new FakeStorage();
+  const store = new RunStore(storage, refused);
+  expect(await store.load()).toEqual({ type: 'none' });
+  store.begin(spec);
+  return { storage, store };
+}
+
+async function reload(storage: FakeStorage): Promise<StoredRun> {
+  const result = await new RunStore(storage, refused).load();
+  if (result.type !== 'run') throw new Error(JSON.stringify(result));
+  return result.run;
+}
+
+describe('the stored run', () => {
+  it.each([
+    [false, ['saved']],
+    [true, ['written', 'saved']],
+  ])('is waited for only where a write ends with the tab: %s', async (endsWithTab, expected) => {
+    const order: string[] = [];
+    const write = () => new Promise((resolve) => setTimeout(resolve)).then(() => void order.push('written'));
+    const store = new RunStore(Object.assign(new FakeStorage(), { endsWithTab, write }), refused);
+    store.begin(spec);
+    await store.save();
+    expect([...order, 'saved']).toEqual(expected);
+  });
+
+  it('comes back with its commands, its checkpoints and the present instant', async () => {
+    const { storage, store } = await stored();
+    store.commands(heals(2), false);
+    for (const at of [10, 60]) store.checkpoint({ at, checkpoint, view: { seq: at } });
+    store.standing({ at: 99, checkpoint, view: undefined });
+    store.present({ now: 100, played: 99, paused: true });
+    await store.save();
+    expect(await reload(storage)).toEqual({
+      spec: { ...spec, commands: heals(2) },
+      present: { now: 100, played: 99, paused: true },
+      checkpoint: { at: 60, checkpoint, view: { seq: 60 } },
+      newest: { at: 99, checkpoint, view: undefined },
+    });
+  });
+
+  it('is written in one piece, and only where there is something new', async () => {
+    const { storage, store } = await stored();
+    let writings = 0;
+    storage.onWrite = () => void writings++;
+    await store.save();
+    await store.save();
+    expect(writings).toBe(1);
+  });
+
+  it('has all commands, however many come at a time, and those of another branch in their place', async () => {
+    const { storage, store } = await stored();
+    for (const count of [1, 99, 100, 101, 350]) {
+      store.commands(heals(count), false);
+      await store.save();
+      expect((await reload(storage)).spec.commands).toEqual(heals(count));
+    }
+    for (const other of [heals(350, 11), heals(120, 12), heals(0)]) {
+      store.commands(other, true);
+      await store.save();
+      expect((await reload(storage)).spec.commands).toEqual(other);
+    }
+    const next = new RunStore(storage, refused);
+    await next.load();
+    next.commands(heals(3), false);
+    await next.save();
+    const later = new RunStore(storage, refused);
+    await later.load();
+    later.present({ now: 9, played: 9, paused: false });
+    await later.save();
+    expect((await reload(storage)).spec.commands).toEqual(heals(3));
+  });
+
+  it('says what is wrong and changes nothing when it cannot be read', async () => {
+    for (const [name, detail] of [
+      ['spec', 'stored run'],
+      ['form', 'a later version'],
+      ['checkpoint', 'bytes'],
+    ] as const) {
+      const { storage, store } = await stored();
+      store.checkpoint({ at: 1, checkpoint, view: undefined });
+      await store.save();
+      storage.records.set(name, utf8('0123456789'));
+      const before = storage.copy().records;
+      const result = await new RunStore(storage, refused).load();
+      expect(result, name).toMatchObject({ type: 'broken' });
+      expect(JSON.stringify(result)).toContain(detail);
+      expect(storage.records).toEqual(before);
+    }
+  });
+
+  it('keeps the branches until another run begins', async () => {
+    const { storage, store } = await stored();
+    const state = {
+      current: 2,
+      bookmarks: [],
+      branches: [
+        { id: 1, name: 'a', parent: undefined, forkedAt: 0, commands: heals(2), head: 9 },
+        { id: 2, name: '', parent: 1, forkedAt: 5, commands: [], head: 7 },
+      ],
+    };
+    store.branches(state);
+    await store.save();
+    expect((await reload(storage)).branches).toEqual(state);
+    store.begin(spec);
+    await store.save();
+    expect((await reload(storage)).branches).toBeUndefined();
+  });
+});

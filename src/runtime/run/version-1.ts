@@ -1,0 +1,115 @@
+/**
+ * Reads the first form in which runs were stored: files `slot-N`, each with a header of 512 bytes that names its
+ * content. Under a name lie `spec` (engine, seed, options), `commands` (appended, each with its CRC), `present` (two
+ * cells, written in turn, so that one torn write leaves the other), `checkpoint-N` (the newest two) and, where there is
+ * something to say, `branches` and `origin` (the first checkpoint of a run that began on disks that were not empty).
+ */
+
+import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import { DecodeError, Reader } from '#base/codec.ts';
+import { crc32c } from '#base/crc32c.ts';
+import { decodePlain } from '#base/plain.ts';
+import { branchesFrom } from '#runtime/run/branches.ts';
+import { unseal, unsealCheckpoint } from '#runtime/run/sealed.ts';
+import type { Present, StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
+import { decodeRunSpec, validateRunSpec } from '#sim/run/spec.ts';
+
+const HEADER_BYTES = 512;
+const MAGIC = 0x65506731;
+const CELL_BYTES = 64;
+
+type Files = ReadonlyMap<string, Bytes>;
+
+/** The run in these slots; undefined if they hold none. @throws DecodeError if it cannot be used */
+export function readVersion1(slots: Files): StoredRun | undefined {
+  const { files, damaged } = namedFiles(slots);
+  const read = (name: string): Bytes => files.get(name) ?? EMPTY_BYTES;
+  if (!files.has('spec')) {
+    if (damaged === 0) return undefined;
+    throw new DecodeError(`the names of ${damaged} stored files are damaged`);
+  }
+  const decoded = decodeRunSpec(unseal(read('spec'), 'the stored options'));
+  if (decoded.type === 'error') throw new DecodeError(`the stored run: ${decoded.where} ${decoded.message}`.trim());
+  const checked = validateRunSpec({ ...decoded.spec, commands: readCommands(read('commands')) });
+  if (checked.type === 'error') throw new DecodeError(`the stored commands: ${checked.where} ${checked.message}`.trim());
+  const { spec } = checked;
+  const present = readPresent(read('present'));
+  const first = intact(() => unsealCheckpoint(read('origin'), 'origin'));
+  const checkpoint = newestCheckpoint(files, present.played) ?? first;
+  if (files.has('origin') && checkpoint === undefined) throw new DecodeError('the first checkpoint of the run cannot be read');
+  const origin = files.has('origin') ? (first ?? checkpoint) : undefined;
+  // Damaged ones cost the other branches, not the run.
+  const branches = files.has('branches') ? intact(() => branchesFrom(decodePlain(unseal(read('branches'), 'branches')), spec)) : undefined;
+  return { spec, present, checkpoint, newest: checkpoint, origin, branches, takeOver: undefined };
+}
+
+/**
+ * Of two slots with the same name the one that was named later counts: a tab ended while it was replacing the other.
+ */
+function namedFiles(slots: Files): { readonly files: Files; readonly damaged: number } {
+  const found = new Map<string, { readonly generation: number; readonly content: Bytes }>();
+  let damaged = 0;
+  for (const slot of slots.values()) {
+    const header = intact(() => readHeader(slot));
+    if (header === undefined) {
+      // A replacement that was never named has zeros there, a freed slot nothing.
+      if (slot.subarray(0, HEADER_BYTES).some((byte) => byte !== 0)) damaged++;
+    } else if (header.generation > (found.get(header.name)?.generation ?? -1))
+      found.set(header.name, { generation: header.generation, content: slot.subarray(HEADER_BYTES) });
+  }
+  return { files: new Map([...found].map(([name, { content }]) => [name, content])), damaged };
+}
+
+function readHeader(slot: Bytes): { readonly generation: number; readonly name: string } {
+  const r = new Reader(slot.subarray(0, HEADER_BYTES));
+  const [magic, crc, body] = [r.u32(), r.u32(), r.bytes()];
+  if (magic !== MAGIC || crc32c(body) !== crc) throw new DecodeError('no header');
+  const inner = new Reader(body);
+  return { generation: inner.varint(), name: inner.text() };
+}
+
+/** Undefined for what is damaged. */
+function intact<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof DecodeError) return undefined;
+    throw error;
+  }
+}
+
+function readPresent(bytes: Bytes): Present {
+  const cells = [0, 1].flatMap((cell) => intact(() => readCell(bytes.subarray(cell * CELL_BYTES, (cell + 1) * CELL_BYTES))) ?? []);
+  const newest = cells.sort((a, b) => b.sequence - a.sequence)[0];
+  if (newest === undefined) throw new DecodeError('the stored present cannot be read');
+  return newest.present;
+}
+
+function readCell(cell: Bytes): { readonly sequence: number; readonly present: Present } {
+  const r = new Reader(unseal(new Reader(cell).bytes(), 'cell'));
+  const [sequence, now, played] = [r.varint(), r.varint(), r.varint() - 1];
+  r.varint(); // how far the members' disks could be: they are not looked at any more
+  return { sequence, present: { now, played, paused: r.bool() } };
+}
+
+/** A torn last record is left out: its command was not accepted yet when the tab ended. */
+function readCommands(bytes: Bytes): unknown[] {
+  const r = new Reader(bytes);
+  const commands: unknown[] = [];
+  while (!r.done) {
+    const record = intact(() => r.bytes());
+    if (record === undefined) break;
+    const plain = decodePlain(unseal(record, `stored command ${commands.length + 1}`));
+    if (!Array.isArray(plain)) throw new DecodeError(`stored command ${commands.length + 1} is no pair`);
+    commands.push({ at: plain[0] as unknown, command: plain[1] as unknown }); // isArray forgets the items' type; the spec is validated as a whole
+  }
+  return commands;
+}
+
+/** A broken checkpoint costs a longer replay, nothing else. */
+function newestCheckpoint(files: Files, played: number): StoredCheckpoint | undefined {
+  const whole = [...files].flatMap(([name, sealed]) =>
+    name.startsWith('checkpoint-') ? (intact(() => unsealCheckpoint(sealed, name)) ?? []) : [],
+  );
+  return whole.filter(({ at }) => at <= played).sort((a, b) => b.at - a.at)[0];
+}

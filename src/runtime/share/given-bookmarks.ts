@@ -1,0 +1,47 @@
+/**
+ * Bookmarks of a run that is given away: in a link as `marks=AT.NAME,AT.NAME`, in a file as a list. What comes from
+ * outside is checked and bounded.
+ */
+
+import * as v from 'valibot';
+import { BOOKMARK_NAME_MAX, BOOKMARKS_MAX } from '#runtime/run/branches.ts';
+
+/** A named instant (virtual µs). */
+export interface GivenBookmark {
+  readonly at: number;
+  readonly name: string;
+}
+
+const schema = v.pipe(
+  v.array(
+    v.strictObject({
+      at: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
+      name: v.pipe(v.string(), v.maxLength(BOOKMARK_NAME_MAX)),
+    }),
+  ),
+  v.maxLength(BOOKMARKS_MAX),
+);
+
+type Checked =
+  | { readonly type: 'ok'; readonly bookmarks: readonly GivenBookmark[] }
+  | { readonly type: 'error'; readonly where: string; readonly message: string };
+
+export function checkBookmarks(input: unknown): Checked {
+  const parsed = v.safeParse(schema, input);
+  if (parsed.success) return { type: 'ok', bookmarks: parsed.output };
+  const [issue] = parsed.issues;
+  return { type: 'error', where: ['bookmarks', v.getDotPath(issue) ?? []].flat().join('.'), message: issue.message };
+}
+
+export const bookmarksToText = (bookmarks: readonly GivenBookmark[]): string =>
+  bookmarks.map(({ at, name }) => `${at}.${encodeURIComponent(name)}`).join(',');
+
+/** @param decode gives undefined for what is no text of a link */
+export function bookmarksFromText(text: string, decode: (text: string) => string | undefined): Checked {
+  const given = text.split(',').map((each) => {
+    const dot = each.indexOf('.');
+    const at = each.slice(0, Math.max(0, dot));
+    return { at: /^\d{1,16}$/.test(at) ? Number(at) : at, name: decode(each.slice(dot + 1)) };
+  });
+  return checkBookmarks(given);
+}

@@ -1,0 +1,287 @@
+/**
+ * Runs that come from outside, as files and links: whatever is wrong with them is an error that says where, and the
+ * present cluster goes on.
+ */
+import * as fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { createConductor } from '#runtime/conductor.ts';
+import { runToFile, runToFragment, shareRun, type GivenRun } from '#runtime/share/give-run.ts';
+import { fragmentToRun, readGivenRun } from '#runtime/share/link.ts';
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
+import { defaultRunOptions } from '#sim/run/options.ts';
+import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
+import type { Conductor, Notice } from '#protocol/conductor.ts';
+import type { Frame } from '#protocol/frame.ts';
+import { LINK_CHARACTERS_MAX, type ViewOptions } from '#protocol/shared-run.ts';
+
+const SECOND = 1_000_000;
+
+const spec: RunSpec = {
+  ...newRunSpec(42, { ...defaultRunOptions(), nodes: 5 }),
+  commands: [
+    { at: 3 * SECOND, command: { type: 'kill', nodes: ['leader'], powerLoss: true } },
+    { at: 4 * SECOND, command: { type: 'partition', sides: [['etcd-1'], ['etcd-2', 'etcd-3']] } },
+    { at: 5 * SECOND, command: { type: 'link', from: 'etcd-1', to: 'etcd-2', both: true, settings: { loss: 0.1 } } },
+    { at: 6 * SECOND, command: { type: 'heal' } },
+    {
+      at: 6 * SECOND,
+      command: { type: 'start', process: 'p1', client: 'you', argv: ['etcdctl', 'get', 'a'], env: {}, stdin: undefined, columns: 80 },
+    },
+  ],
+};
+const given: GivenRun = {
+  spec,
+  head: { at: 7 * SECOND, trace: 'ab'.repeat(32) },
+  view: { at: '6500000', panel: 'log & "more" = 100%', view: 'space-time' },
+};
+
+describe('a run that is given away', () => {
+  it('comes back from its file and from its link with where it stood and how it was looked at', () => {
+    expect(readGivenRun(runToFile(spec, given))).toEqual({ type: 'ok', run: given });
+    expect(readGivenRun(`https://example.org/play/#${runToFragment(spec, given)}`)).toEqual({ type: 'ok', run: given });
+    expect(readGivenRun(runToFragment(spec, given))).toEqual({ type: 'ok', run: given });
+  });
+
+  it('brings its bookmarks along', () => {
+    const marked: GivenRun = {
+      ...given,
+      bookmarks: [
+        { at: 1_200_000, name: 'The cut, 50 % …' },
+        { at: 3_000_000, name: '选举.2' },
+      ],
+    };
+    expect(readGivenRun(runToFile(spec, marked))).toEqual({ type: 'ok', run: marked });
+    expect(readGivenRun(runToFragment(spec, marked))).toEqual({ type: 'ok', run: marked });
+  });
+
+  it.each([
+    ['5.%', 'bookmarks.0.name'],
+    ['x.a', 'bookmarks.0.at'],
+    [`1.a,2.${'b'.repeat(61)}`, 'bookmarks.1.name'],
+    [Array.from({ length: 101 }, (_, at) => `${at}.a`).join(','), 'bookmarks'],
+  ])('is refused with bookmarks that are none: %#', (marks, where) => {
+    expect(readGivenRun(`${runToFragment(spec, given)}&marks=${marks}`)).toMatchObject({ type: 'error', where });
+  });
+
+  it('has a command a line in its file', () => {
+    expect(runToFile(spec, given).split('\n')[8]).toBe('  {"at":3000000,"command":{"type":"kill","nodes":["leader"],"powerLoss":true}},');
+  });
+
+  it('has no link where it is too long for one', () => {
+    const random = Array.from({ length: 4000 }, (_, i) => ((i * 2654435761) % 2 ** 32).toString(36));
+    const commands = random.map((word, i) => ({ at: i, command: { type: 'kill' as const, nodes: [word], powerLoss: false } }));
+    const shared = shareRun({ ...spec, commands }, given);
+    expect(shared.fragment).toBeUndefined();
+    expect(shared.fragmentLength).toBeGreaterThan(LINK_CHARACTERS_MAX);
+    expect(readGivenRun(shared.file)).toMatchObject({ type: 'ok' });
+  });
+
+  it.each([
+    ['', '', /empty/],
+    ['hello', '', /neither a link/],
+    ['{', '', /not JSON.*line 1/],
+    ['{}', '', /"etcd-playground run" is missing/],
+    ['{"etcd-playground run": 9}', 'etcd-playground run', /form 9/],
+    [runToFile(spec).replace('"seed": 42', '"seed": -1'), 'seed (line 4)', /./],
+    [runToFile(spec).replace('"seed": 42,', ''), 'seed (line 1)', /./],
+    [runToFile(spec).replace('"nodes":["leader"]', '"nodes":[7]'), 'commands.0.command.nodes.0 (line 7)', /./],
+    [runToFile(spec).replace('"type":"heal"', '"type":"hurt"'), 'commands.3.command.type (line 10)', /./],
+    [runToFile(spec).replace('"at":4000000', '"at":1'), 'commands (line 6)', /times of commands must not fall/],
+    [runToFile(spec, given).replace('abab', 'ABAB'), 'head.trace (line 6)', /64 digits/],
+    [runToFile(spec, given).replace('"view":"space-time"', '"view":7'), 'view.view (line 7)', /text/],
+  ])('is refused with what is wrong where: %#', (text, where, message) => {
+    expect(readGivenRun(text)).toEqual({
+      type: 'error',
+      where: expect.stringContaining(where) as string,
+      message: expect.stringMatching(message) as string,
+    });
+  });
+
+  it('gives a value whatever the file has become', () => {
+    const file = runToFile(spec, given);
+    const change = fc.record({
+      at: fc.nat(file.length - 1),
+      cut: fc.nat(40),
+      put: fc.oneof(fc.string({ maxLength: 20 }), fc.json({ maxDepth: 2 })),
+    });
+    fc.assert(
+      fc.property(fc.array(change, { minLength: 1, maxLength: 4 }), (changes) => {
+        let text = file;
+        for (const { at, cut, put } of changes) text = text.slice(0, at) + put + text.slice(at + cut);
+        const read = readGivenRun(text);
+        return read.type === 'ok' ? readGivenRun(runToFile(read.run.spec, read.run)).type === 'ok' : read.message !== '';
+      }),
+      { numRuns: 300 },
+    );
+  });
+
+  it('gives a value whatever the tree of the file has become', () => {
+    const tree: unknown = JSON.parse(runToFile(spec, given));
+    fc.assert(
+      fc.property(fc.array(fc.nat(8), { minLength: 1, maxLength: 5 }), fc.jsonValue(), (path, put) => {
+        const read = readGivenRun(JSON.stringify(replaced(tree, path, put)));
+        return read.type === 'ok' || read.message !== '';
+      }),
+      { numRuns: 300 },
+    );
+  });
+
+  it('gives a value whatever the link has become', () => {
+    const link = runToFragment(spec, given);
+    const change = fc.record({ at: fc.nat(link.length - 1), cut: fc.nat(3), put: fc.string({ maxLength: 3 }) });
+    fc.assert(
+      fc.property(fc.array(change, { minLength: 1, maxLength: 3 }), (changes) => {
+        let text = link;
+        for (const { at, cut, put } of changes) text = text.slice(0, at) + put + text.slice(at + cut);
+        const read = fragmentToRun(text);
+        return read === undefined || read.type === 'ok' || read.message !== '';
+      }),
+      { numRuns: 300 },
+    );
+  });
+});
+
+/** The tree with something else where a path of child numbers leads. */
+function replaced(tree: unknown, [first, ...rest]: readonly number[], put: unknown): unknown {
+  if (first === undefined || typeof tree !== 'object' || tree === null) return put;
+  const entries = Object.entries(tree);
+  const chosen = entries.length === 0 ? -1 : first % entries.length;
+  const next = entries.map(([name, value], i) => [name, i === chosen ? replaced(value, rest, put) : (value as unknown)] as const);
+  return Array.isArray(tree) ? next.map(([, value]) => value) : Object.fromEntries(next);
+}
+
+interface Stand {
+  readonly tab: TestTab;
+  readonly conductor: Conductor;
+  readonly notices: Notice[];
+  readonly opened: ViewOptions[];
+  frame: () => Frame | undefined;
+}
+
+async function stand(fragment = ''): Promise<Stand> {
+  const tab = new TestTab(new FakeStorage());
+  const conductor = createConductor(tab.environment);
+  const notices: Notice[] = [];
+  const opened: ViewOptions[] = [];
+  let frame: Frame | undefined;
+  await conductor.boot({ fragment, scope: '' }, (update) => {
+    ({ frame } = update);
+    notices.push(...update.notices);
+    if (update.opened !== undefined) opened.push(update.opened);
+  });
+  return { tab, conductor, notices, opened, frame: () => frame };
+}
+
+/** “Leader killed” as the page of commit f9686a3 gave it away. */
+const RELEASED_LINK =
+  'run=JY3BDcIgFEClUPnSDdxBY9uYqkkHMPHgCg18DRGBAK3pzYN7uIqjWWPe9eU9kTMCZMd4QbgP7qINAq3XW5GJjH1ebcFZGj1CHlMX0k-RGCNkvpxLo9EmoKPrWReug8iBY5JKJgPL1Qqt8k7bFNuyatabifJQ1c0eqO8TkA5ISdEOxWxKK20Jl870dxvZeTo_38eC_s_spo3JrVMYBYG5wU5hWHj3wHByMWZf&head=3200000.1e78dabb11c0962833fccebfcebc7cb0eb1eb789f49a91d2b50430757bd08bac&view.at=1150000&view.time=runs&view.stage=ring';
+
+describe('a link of the first release', () => {
+  /** The page with the run, which has played nothing yet. */
+  async function lecture(marks = ''): Promise<Page> {
+    const page = await new Page(new FakeStorage()).boot(RELEASED_LINK + marks);
+    await page.conductor.seek(1_150_000);
+    return page;
+  }
+  const marksOf = (page: Page): number => page.tape?.filter((item) => item.type === 'mark').length ?? 0;
+
+  it('runs from its instant, with all on its tape that happened before and will', async () => {
+    const page = await lecture();
+    expect(page.frame).toMatchObject({ now: 1_150_000, head: 3_200_000 });
+    await page.until(() => page.tape?.some((item) => item.type === 'term' && item.term === 3) ?? false, SECOND);
+    await page.conductor.play();
+    expect(page.frame.now).toBeGreaterThanOrEqual(1_150_000);
+    // An older engine played it: the page says so, and that it comes out the same.
+    expect(page.notices).toMatchObject([
+      { type: 'other-engine', made: '8' },
+      { type: 'trace-compared', same: true },
+    ]);
+  });
+
+  it('runs from the start of time too, where that is its instant', async () => {
+    const page = await new Page(new FakeStorage()).boot(RELEASED_LINK);
+    await page.conductor.seek(0);
+    await page.conductor.play();
+    await page.until(() => page.leader !== undefined, 30 * SECOND);
+    // An older engine played it: the page says so, and that it comes out the same.
+    expect(page.notices).toMatchObject([
+      { type: 'other-engine', made: '8' },
+      { type: 'trace-compared', same: true },
+    ]);
+  });
+
+  it('keeps what is known of it, wherever one looks', async () => {
+    const page = await lecture();
+    await page.conductor.seek(page.frame.head);
+    const known = marksOf(page);
+    expect(known).toBeGreaterThan(3);
+    await page.conductor.seek(0);
+    expect(marksOf(page)).toBe(known);
+  });
+
+  it('is given on whole by somebody who has only looked at it', async () => {
+    const page = await lecture();
+    const again = async (): Promise<GivenRun> => {
+      const read = readGivenRun((await page.conductor.share({ at: '1150000' })).file);
+      if (read.type === 'error') throw new Error(read.message);
+      return read.run;
+    };
+    expect((await again()).head?.at).toBeGreaterThanOrEqual(1_150_000);
+    await page.until(() => page.tape?.some((item) => item.type === 'term' && item.term === 3) ?? false, SECOND);
+    const released = fragmentToRun(RELEASED_LINK);
+    expect((await again()).head).toEqual(released?.type === 'ok' ? released.run.head : undefined);
+  });
+
+  it('may have bookmarks by now, which are given on', async () => {
+    const page = await lecture('&marks=1200000.Before%20the%20cut');
+    await page.conductor.bookmark(2_000_000, 'After it');
+    const shared = await page.conductor.share();
+    const bookmarks = [
+      { at: 1_200_000, name: 'Before the cut' },
+      { at: 2_000_000, name: 'After it' },
+    ];
+    for (const text of [shared.file, shared.fragment ?? '']) expect(readGivenRun(text)).toMatchObject({ type: 'ok', run: { bookmarks } });
+  });
+});
+
+describe('opening a run', () => {
+  it('leaves the present one as it is if the text is wrong', async () => {
+    const page = await stand();
+    await page.tab.passUntil(() => page.frame()?.headline.type === 'leader', 10 * SECOND);
+    const before = page.frame()?.run;
+    expect(await page.conductor.openRun(runToFile(spec).replace('kill', 'kiss'))).toMatchObject({ type: 'error', where: /commands\.0/ });
+    expect(page.frame()?.run).toEqual(before);
+    expect(page.frame()?.headline.type).toBe('leader');
+  });
+
+  it('plays it from its beginning, in memory, and tells how it was looked at', async () => {
+    const page = await stand();
+    expect(await page.conductor.openRun(runToFile(spec, { head: undefined, view: { at: '5' } }))).toEqual({ type: 'ok' });
+    expect(page.frame()?.run).toMatchObject({ nodes: 5, seed: 42, storage: 'memory' });
+    expect(page.opened).toEqual([{ at: '5' }]);
+  });
+
+  /** A run of this engine that played a little, as a file. */
+  async function played(): Promise<string> {
+    const page = await stand();
+    await page.conductor.newRun({ seed: 9 });
+    await page.tab.passUntil(() => page.frame()?.headline.type === 'leader', 10 * SECOND);
+    return (await page.conductor.share()).file;
+  }
+  const told = async (file: string): Promise<readonly Notice[]> => {
+    const page = await stand();
+    await page.conductor.openRun(file);
+    await page.tab.passUntil(() => page.notices.some((notice) => notice.type === 'trace-compared'), 2 * SECOND);
+    return page.notices;
+  };
+
+  it('tells if the trace is another one', async () => {
+    const other = (await played()).replace(/("trace":")..../, '$10000');
+    expect(await told(other)).toMatchObject([{ type: 'trace-compared', same: false }]);
+  });
+
+  it('of this engine says nothing if the trace is the same', async () => {
+    expect(await told(await played())).toEqual([]);
+  });
+});

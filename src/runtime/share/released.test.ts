@@ -1,0 +1,133 @@
+import { readFileSync } from 'node:fs';
+import { afterEach, describe, expect, it } from 'vitest';
+import { unpack } from '#runtime/testing/packed-files.ts';
+import { resetEngine, setEngine } from '#runtime/testing/other-engine.ts';
+import { readGivenRun } from '#runtime/share/link.ts';
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+
+const SECOND = 1_000_000;
+const FOLDER = new URL('../../../e2e/released/version-1/', import.meta.url);
+
+afterEach(resetEngine);
+
+/** A browser in which a released page was used. */
+function browserWith(session: string): FakeStorage {
+  const files = unpack(readFileSync(new URL(`${session}.storage`, FOLDER)));
+  const run = 'etcd-playground/main/run/';
+  return new FakeStorage(
+    new Map(),
+    new Map([...files].flatMap(([path, bytes]) => (path.startsWith(run) ? [[path.slice(run.length), bytes] as const] : []))),
+  );
+}
+
+/** Of the engine that played the sessions. */
+const RELEASED = '8';
+
+/**
+ * Engines that meet what the released one stored: that one, a later version, and one that plays the same commands
+ * otherwise.
+ */
+const ENGINES = [
+  { engine: 'the engine that played it', version: RELEASED, isOther: false },
+  { engine: 'a later version', version: 'later', isOther: false },
+  { engine: 'a later version that plays otherwise', version: 'later', isOther: true },
+];
+
+const ROOT = 'etcdctl --user root:secret';
+
+/** Runs a line; what it prints. */
+async function answer(page: Page, line: string): Promise<string> {
+  const before = page.output('second').length;
+  const ended = page.exits('second').length;
+  await page.conductor.execute('second', line);
+  await page.until(() => page.exits('second').length > ended, 60 * SECOND);
+  return page.output('second').slice(before);
+}
+
+describe.each(ENGINES)('what the first released page stored, met by $engine', ({ version, isOther }) => {
+  const reopen = async (session: string): Promise<Page> => {
+    setEngine(version, { isOther });
+    const page = await new Page(browserWith(session)).boot();
+    const older = version === RELEASED ? {} : { older: 'goes-on' };
+    expect(page.notices).toEqual([{ type: 'restored', now: page.frame.now, ...older }]);
+    return page;
+  };
+
+  it('keeps the instant, keys, leases, users, members, branches, bookmarks, files and what runs in a terminal', async () => {
+    const page = await reopen('everything');
+    expect(page.frame).toMatchObject({ now: 460_105_000, playing: false });
+    expect(page.branches).toMatchObject([{ head: 379_610_000 }, { forkedAt: 366_501_000, current: true }]);
+    expect(page.bookmarks).toMatchObject([{ name: 'Bookmark 1', at: 334_100_000, here: true }]);
+    await page.conductor.play();
+    const keys = (await answer(page, `${ROOT} get "" --prefix --keys-only | grep .`)).trim().split('\n');
+    expect(keys).toHaveLength(32); // key/1 to key/30 without the deleted one, after, branch and session
+    expect(await answer(page, `${ROOT} get key/7 --print-value-only`)).toBe('changed\n');
+    expect(await answer(page, `${ROOT} lease timetolive $(cat lease.txt) --keys`)).toMatch(
+      /remaining\([23]\d{3}s\), attached keys\(\[session\]\)/,
+    );
+    expect(await answer(page, `${ROOT} user list`)).toBe('ann\nroot\n');
+    expect(await answer(page, 'etcdctl --user ann:pass put key/1 x')).toContain('permission denied');
+    expect(await answer(page, `${ROOT} member list`)).toMatch(/etcd-4, .*, true\n/);
+    // The watch that ran when the tab was closed still does.
+    await answer(page, `${ROOT} put key/1 seen`);
+    await page.until(() => page.output().includes('seen'), 10 * SECOND);
+  });
+
+  it('keeps what a loop had put when the tab was closed in the middle of it, at the fastest pace', async () => {
+    const page = await reopen('loop');
+    expect(Number(await answer(page, 'etcdctl get loop/ --prefix --keys-only | grep -c loop'))).toBeGreaterThan(40);
+  });
+
+  it('keeps a division, a member that is down, a slow disk and a fast clock', async () => {
+    const page = await reopen('divided');
+    expect(page.frame.now).toBe(161_300_000);
+    expect(page.frame.members.map(({ name, life }) => [name, life]).at(-1)).toEqual(['etcd-5', 'dead']);
+    await page.conductor.play();
+    const status = await answer(page, 'play status');
+    for (const fault of ['partition', 'disk', 'clock']) expect(status).toContain(fault);
+    await answer(page, 'play heal --all; play restart etcd-5; play until "leader" --within 30s');
+    expect(await answer(page, 'etcdctl put after 1; etcdctl get before --print-value-only')).toBe('OK\n1\n');
+  });
+});
+
+it('what the first released page stored is carried over, wherever the tab ends on the way', async () => {
+  setEngine(RELEASED);
+  const storage = browserWith('everything');
+  const moments = [storage.copy()];
+  storage.onWrite = () => void moments.push(storage.copy());
+  const page = await new Page(storage).boot();
+  expect(moments.map(({ records, firstForm }) => [records.size > 0, firstForm.size > 0]).slice(0, 3)).toEqual([
+    [false, true],
+    [true, true],
+    [true, false],
+  ]);
+  const { members } = page.frame;
+  for (const moment of moments) {
+    const again = await new Page(moment).boot();
+    expect(again.notices).toEqual([{ type: 'restored', now: 460_105_000 }]);
+    expect(again.frame.members).toEqual(members);
+    expect(again.branches).toEqual(page.branches);
+    expect(again.bookmarks).toEqual(page.bookmarks);
+  }
+});
+
+it('the run file and the links of the first released page are read, and hold the same run', () => {
+  const text = (name: string): string => readFileSync(new URL(name, FOLDER), 'utf8');
+  const { stands, runs } = JSON.parse(text('everything.links.json')) as Record<'stands' | 'runs', string>; // as it was recorded
+  const [file, ...links] = [text('everything.run.json'), `#${stands}`, `#${runs}`].map(readGivenRun);
+  expect(file).toMatchObject({ type: 'ok', run: { head: { at: 460_105_000 }, spec: { engine: '8', seed: 42 } } });
+  for (const link of links)
+    expect(link).toMatchObject({ type: 'ok', run: file?.type === 'ok' ? { spec: file.run.spec, head: file.run.head } : {} });
+});
+
+it('the links to scenarios that pages gave away open just before what they show', () => {
+  const links = JSON.parse(readFileSync(new URL('scenarios.links.json', FOLDER), 'utf8')) as Readonly<Record<string, string>>; // as they were
+  expect(Object.keys(links)).toHaveLength(9);
+  for (const link of Object.values(links)) {
+    const read = readGivenRun(`#${link}`);
+    if (read.type === 'error') throw new Error(read.message);
+    const { view, head } = read.run;
+    expect(Number(view?.['at'])).toBeLessThan(head?.at ?? 0);
+  }
+});

@@ -1,0 +1,15 @@
+/** The shell that terminals use: all of it, since whoever types one command may type any. */
+
+import { parseShell } from '#terminal/shell/parse.ts';
+import type { Shell } from '#runtime/terminal/terminals.ts';
+import { loadScenario } from '#sim/scenario/load.ts';
+import { possibleState } from '#analysis/reachability/play-command/possible.ts';
+import { ShellSession } from '#sim/shell/session.ts';
+import { readsInput } from '#sim/shell/standard-input.ts';
+
+export const SHELL: Shell = {
+  open: (setting) => new ShellSession({ ...setting, possible: possibleState }),
+  isWhole: (text) => parseShell(text).type !== 'incomplete',
+  loadScenario,
+  readsInput,
+};

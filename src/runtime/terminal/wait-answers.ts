@@ -1,0 +1,59 @@
+/** Whether what a line of a shell waits for is there, and what it is told then. Asked after each instant. */
+
+import type { BreakAction } from '#terminal/world-command.ts';
+import type { Plain } from '#base/plain.ts';
+import type { Question } from '#sim/conditions/answers.ts';
+import type { BreakAnswer, JobWait } from '#sim/conditions/waits.ts';
+import type { World } from '#sim/world/world.ts';
+
+export interface WaitSources {
+  readonly world: () => World;
+  /** Virtual µs up to which time has passed on the page: at or after the world's own. */
+  readonly playhead: () => number;
+  readonly ask: (question: Question) => Promise<Plain>;
+  /** A line is about breakpoints. */
+  readonly onBreak: (action: BreakAction) => Promise<BreakAnswer>;
+}
+
+/**
+ * What a wait is answered with, or undefined while it has to wait.
+ * @param hasPlayed an instant was played since it began
+ */
+export async function answerTo(
+  wait: Exclude<JobWait, { readonly type: 'new' | 'load' }>,
+  sources: WaitSources,
+  hasPlayed: boolean,
+): Promise<{ readonly answer: Plain } | undefined> {
+  const over = { answer: true };
+  switch (wait.type) {
+    case 'applied':
+    case 'step':
+      return hasPlayed ? over : undefined;
+    case 'process':
+      return wait.isReady() ? over : undefined;
+    case 'time':
+      return hasPassed(wait.at, sources) ? over : undefined;
+    case 'ask':
+      return { answer: await sources.ask(wait.question) };
+    case 'break':
+      return { answer: { ...(await sources.onBreak(wait.action)) } };
+    case 'condition':
+      if (await holds(wait, sources)) return over;
+      return hasPassed(wait.limit, sources) ? { answer: false } : undefined;
+  }
+}
+
+function hasPassed(at: number, { world, playhead }: WaitSources): boolean {
+  const next = world().nextInstantAt();
+  return playhead() >= at && (next === undefined || next > at);
+}
+
+async function holds({ condition }: Extract<JobWait, { readonly type: 'condition' }>, { world, ask }: WaitSources): Promise<boolean> {
+  condition.played(undefined);
+  const asked = world();
+  for (;;) {
+    const look = condition.look(asked);
+    if (look.type === 'value') return look.holds;
+    for (const question of look.questions) condition.answer(question, await ask(question));
+  }
+}

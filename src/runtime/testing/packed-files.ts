@@ -1,0 +1,12 @@
+/** The files of a browser's storage as one file, for recordings of what released pages stored (`e2e/released`). */
+
+import { deflateSync, inflateSync } from 'fflate';
+import { decodePlain, encodePlain } from '#base/plain.ts';
+
+/** Bytes of files by their path in the origin private file system. */
+export type StoredFiles = ReadonlyMap<string, Uint8Array<ArrayBuffer>>;
+
+export const pack = (files: StoredFiles): Uint8Array => deflateSync(encodePlain(Object.fromEntries(files)), { level: 9 });
+
+export const unpack = (packed: Uint8Array): StoredFiles =>
+  new Map(Object.entries(decodePlain(inflateSync(packed)) as Record<string, Uint8Array<ArrayBuffer>>)); // what pack wrote

@@ -1,0 +1,195 @@
+/**
+ * The conductor's environment in memory, for tests: a wall clock that only moves when told, workers in this thread,
+ * records that a "reload" finds again.
+ */
+
+import type { Environment, Records, Storage } from '#runtime/workers/environment.ts';
+import type { WorkerPort } from '#runtime/workers/node-client.ts';
+import { decodeRequest, encodeReply } from '#runtime/workers/node-message.ts';
+import { NodeRuntime } from '#runtime/workers/node-runtime.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
+import { SHELL } from '#runtime/terminal/shell.ts';
+import { PROGRAMS } from '#sim/traffic/programs.ts';
+
+/** A browser's storage. Outlives the tabs of a test. */
+export class FakeStorage implements Records {
+  records: Map<string, Bytes>;
+  /** What the first release left. */
+  firstForm: Map<string, Bytes>;
+  /** Called after each writing. */
+  onWrite: (() => void) | undefined;
+  /** Every writing after so many is refused. */
+  writesLeft = Infinity;
+
+  constructor(records: ReadonlyMap<string, Bytes> = new Map(), firstForm: ReadonlyMap<string, Bytes> = new Map()) {
+    this.records = new Map(records);
+    this.firstForm = new Map(firstForm);
+  }
+
+  /** What a tab would find that is opened now, after the other ended. */
+  copy(): FakeStorage {
+    return new FakeStorage(this.records, this.firstForm);
+  }
+
+  async read(): Promise<ReadonlyMap<string, Bytes>> {
+    return new Map(this.records);
+  }
+
+  async write(changes: ReadonlyMap<string, Bytes | undefined>): Promise<void> {
+    if (this.writesLeft-- <= 0) throw new Error('no room');
+    for (const [name, bytes] of changes) {
+      if (bytes === undefined) this.records.delete(name);
+      else this.records.set(name, bytes);
+    }
+    this.onWrite?.();
+  }
+
+  async readFirstForm(): Promise<ReadonlyMap<string, Bytes>> {
+    return this.firstForm;
+  }
+
+  async removeFirstForm(): Promise<void> {
+    this.firstForm = new Map();
+    this.onWrite?.();
+  }
+}
+
+/** A worker in this thread. */
+export class ThreadWorker implements WorkerPort {
+  readonly #runtime = new NodeRuntime(ETCD_KIND);
+  #listener: (bytes: Uint8Array) => void = () => undefined;
+  #onError: (message: string) => void = () => undefined;
+  isEnded = false;
+  /** It takes requests and never answers. */
+  isMute = false;
+
+  post(bytes: Uint8Array<ArrayBuffer>): void {
+    const { number, request } = decodeRequest(bytes);
+    queueMicrotask(() => {
+      if (this.isEnded) return;
+      const reply = encodeReply(number, this.#runtime.handle(request));
+      if (!this.isMute) this.#listener(reply);
+    });
+  }
+
+  onMessage(listener: (bytes: Uint8Array) => void): void {
+    this.#listener = listener;
+  }
+
+  onError(listener: (message: string) => void): void {
+    this.#onError = listener;
+  }
+
+  /** It dies by itself. */
+  fail(message: string): void {
+    this.#onError(message);
+  }
+
+  terminate(): void {
+    this.isEnded = true;
+  }
+}
+
+/** Lets all promises that can settle do so. */
+function turnOfLoop(): Promise<void> {
+  return new Promise((resolve) => {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => {
+      port1.close();
+      resolve();
+    };
+    port2.postMessage(0);
+  });
+}
+
+interface Timer {
+  readonly at: number;
+  readonly run: () => void;
+}
+
+/** Waits longer than this (wall ms) are watchdogs: they never fire here. */
+const WATCHDOG_MILLIS = 1000;
+
+export interface TabOptions {
+  /** Whether the tab gets the lock. */
+  readonly owner?: boolean;
+  /** What the browser says instead of giving storage. */
+  readonly refuses?: string;
+  /** By how much the clock goes on whenever it is looked at: at the fastest pace nothing else makes time pass. */
+  readonly readingMicros?: number;
+}
+
+/** One tab. Mutable. */
+export class TestTab {
+  readonly environment: Environment;
+  readonly workers: ThreadWorker[] = [];
+  readonly #timers: Timer[] = [];
+  #wall = 0;
+  #closed = false;
+
+  constructor(storage: FakeStorage, { owner = true, refuses, readingMicros = 0 }: TabOptions = {}) {
+    this.environment = {
+      now: () => (this.#wall += readingMicros),
+      after: (millis, run) => {
+        if (millis >= WATCHDOG_MILLIS) return () => undefined;
+        const timer: Timer = { at: this.#wall + millis * 1000, run };
+        this.#timers.push(timer);
+        return () => this.#timers.splice(this.#timers.indexOf(timer), 1);
+      },
+      spawn: () => {
+        const worker = new ThreadWorker();
+        this.workers.push(worker);
+        return worker;
+      },
+      programs: PROGRAMS,
+      shell: () => SHELL,
+      loadCommands: () => Promise.resolve(),
+      memberKind: ETCD_KIND,
+      openStorage: async (): Promise<Storage> => {
+        if (refuses !== undefined) return { type: 'refused', detail: refuses };
+        return owner ? { type: 'owned', records: storage } : { type: 'second-tab' };
+      },
+      deleteStored: async () => {
+        storage.records.clear();
+        storage.firstForm.clear();
+      },
+      newSeed: () => 7,
+    };
+  }
+
+  /** Wall µs. */
+  get wall(): number {
+    return this.#wall;
+  }
+
+  /** Lets wall time pass in small pieces, with all that comes of it, until `holds`. @returns whether it did */
+  async passUntil(holds: () => boolean, micros: number): Promise<boolean> {
+    const end = this.#wall + micros;
+    while (!this.#closed && !holds() && this.#wall < end) {
+      const timer = this.#timers.shift();
+      if (timer === undefined) {
+        await turnOfLoop();
+        continue;
+      }
+      this.#wall = Math.max(this.#wall + 1, timer.at);
+      timer.run();
+      await turnOfLoop();
+    }
+    return holds();
+  }
+
+  /** Lets so much wall time pass, with each timer at its own moment. */
+  async passExactly(micros: number): Promise<void> {
+    const end = this.#wall + micros;
+    await turnOfLoop();
+    await this.passUntil(() => (this.#timers.sort((a, b) => a.at - b.at)[0]?.at ?? Infinity) > end, micros);
+    this.#wall = Math.max(this.#wall, end);
+  }
+
+  /** Ends the tab in its tracks. */
+  close(): void {
+    this.#closed = true;
+    for (const worker of this.workers) worker.terminate();
+  }
+}

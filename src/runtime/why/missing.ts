@@ -1,0 +1,96 @@
+/** What a leader knows of an entry on the disks of others, and what keeps it from learning more. */
+
+import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import type { Slot } from '#sim/state/slot.ts';
+import type { Known } from '#runtime/why/event-index.ts';
+import { journeyOf, majorityOf, state, votersOf, type Inquiry } from '#runtime/why/inquiry.ts';
+import { cutBefore, lifeBefore, lossOf } from '#runtime/why/reach.ts';
+import type { MissingReason, WhyReason } from '#protocol/why/why.ts';
+
+/** What keeps a voter's acknowledgement from a leader. */
+export function missingOf(
+  q: Inquiry,
+  leader: Slot,
+  voter: Slot,
+  index: number,
+  raft: RaftAnswer,
+): { readonly reason: MissingReason; readonly known: Known | undefined } {
+  const { life, known } = lifeBefore(q, voter.actor, q.end);
+  if (life !== 'up') return { reason: life, known };
+  for (const [from, to] of [
+    [leader.actor, voter.actor],
+    [voter.actor, leader.actor],
+  ] as const) {
+    const cut = cutBefore(q, from, to, q.end);
+    if (cut.cut) return { reason: 'cut', known: cut.known };
+  }
+  const progress = raft.progress.find(({ id }) => id === voter.status?.id);
+  if (progress?.state === 'snapshot')
+    return {
+      reason: 'snapshot',
+      known: q.index.lastRaft(q.end, leader.actor, ['snapshot-sent'], (event) => event.peer === voter.status?.id)?.known,
+    };
+  const ack = q.index.lastTrace(
+    q.end,
+    ['message-sent'],
+    (event, each) =>
+      each.actor === voter.actor &&
+      event.message === 'MsgAppResp' &&
+      event.to === leader.status?.id &&
+      event.index >= index &&
+      !event.reject,
+  );
+  const acknowledged = ack && notArrived(q, ack.known);
+  if (acknowledged !== undefined) return acknowledged;
+  const sent = q.index.lastTrace(
+    q.end,
+    ['message-sent'],
+    (event, each) =>
+      each.actor === leader.actor &&
+      event.message === 'MsgApp' &&
+      event.to === voter.status?.id &&
+      event.index < index &&
+      index <= event.index + event.entries,
+  );
+  const carried = sent && notArrived(q, sent.known);
+  if (carried !== undefined) return carried;
+  if ((voter.status?.lastIndex ?? 0) >= index && (voter.status?.saving ?? 0) > 0)
+    return {
+      reason: 'saving',
+      known: q.index.lastTrace(q.end, ['save-submitted'], (event, each) => each.actor === voter.actor && event.sync)?.known,
+    };
+  const isSent = progress?.state === 'replicate' && progress.next > index;
+  return { reason: isSent ? 'unanswered' : 'behind', known: sent?.known };
+}
+
+/** What keeps a message that is not there yet; undefined if it has arrived. */
+function notArrived(q: Inquiry, sent: Known): { readonly reason: MissingReason; readonly known: Known } | undefined {
+  const journey = journeyOf(q, sent);
+  if (journey === undefined || journey.end?.event.type === 'message-delivered') return undefined;
+  return journey.end === undefined
+    ? { reason: 'on-the-way', known: sent }
+    : { reason: lossOf(journey.end.event), known: journey.end.known };
+}
+
+/** The acknowledgements that a leader has for an index, and those that it lacks. */
+export function acknowledgements(
+  q: Inquiry,
+  leader: Slot,
+  index: number,
+  raft: RaftAnswer,
+): { readonly reasons: readonly WhyReason[]; readonly have: number; readonly needed: number } {
+  const voters = votersOf(q, leader);
+  const match = (slot: Slot): number =>
+    slot === leader ? raft.stable : (raft.progress.find(({ id }) => id === slot.status?.id)?.match ?? 0);
+  const holders = voters.slots.filter((slot) => match(slot) >= index);
+  const missing = voters.slots.filter((slot) => match(slot) < index);
+  const needed = majorityOf(voters.count);
+  const held = state(q, { type: 'holders', index, holders: holders.map(({ name }) => name), needed, of: voters.count });
+  const lacks = missing.map((voter) => {
+    if (voter === leader)
+      return state(q, { type: 'missing-ack', index, leader: leader.name, voter: voter.name, reason: 'saving', match: match(voter) });
+    const { reason, known } = missingOf(q, leader, voter, index, raft);
+    return state(q, { type: 'missing-ack', index, leader: leader.name, voter: voter.name, reason, match: match(voter) }, known);
+  });
+  return { reasons: [held, ...lacks], have: holders.length, needed };
+}

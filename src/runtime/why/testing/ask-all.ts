@@ -1,0 +1,117 @@
+/** Asks what can be asked at random instants of a run, and holds each claim of the answers against the run. */
+
+import type { Prng } from '#base/prng.ts';
+import type { LiveRun } from '#runtime/run/live-run.ts';
+import { answers } from '#runtime/why/explain.ts';
+import type { Inquiry } from '#runtime/why/inquiry.ts';
+import { holds } from '#runtime/why/testing/claims.ts';
+import { Moment } from '#runtime/why/testing/moment.ts';
+import { pageLies } from '#runtime/why/testing/page-claims.ts';
+import { isForgotten, isTrueQuestion, selectionsAt } from '#runtime/why/testing/questions.ts';
+import type { Witness } from '#runtime/why/testing/witness.ts';
+import type { RandomRun } from '#runtime/why/testing/random-run.ts';
+import type { WhyReason } from '#protocol/why/why.ts';
+
+/** How much was asked and held against runs so far. Mutable. */
+export class Tally {
+  present = 0;
+  past = 0;
+  /** How often each kind of question was answered, and each kind of reason given. */
+  readonly questions = new Map<string, number>();
+  readonly claims = new Map<string, number>();
+}
+
+const count = (counts: Map<string, number>, kind: string): void => void counts.set(kind, (counts.get(kind) ?? 0) + 1);
+
+/** How closely a run is questioned. */
+export interface Questioning {
+  /** Instants of the present, all over the run. */
+  readonly present: number;
+  /** Instants of the past, when the run has ended. */
+  readonly past: number;
+  /** Of what can be asked at an instant, how much is. */
+  readonly share: number;
+  /** For how many of the questions an earlier instant may be played again; for the others it is forgotten. */
+  readonly replayed: number;
+}
+
+/** Virtual µs in which the instants of the past lie: going to each from a checkpoint would cost more than all else. */
+const PAST_MICROS = 1_000_000;
+
+/** What is said of a run at random instants and is not so. */
+export async function liesIn(run: RandomRun, random: Prng, how: Questioning, tally: Tally): Promise<readonly string[]> {
+  const { lab, endsAt } = run;
+  const instants = (length: number, from: number, micros: number): readonly number[] =>
+    Array.from({ length }, () => from + random.nextBelow(micros)).sort((a, b) => a - b);
+  const found: string[] = [];
+  for (const at of instants(how.present, 0, endsAt)) {
+    await lab.pass(at - lab.run.playhead);
+    found.push(...(await liesAt(lab.inquiry, run, random, how, tally)));
+    tally.present++;
+  }
+  await lab.pass(endsAt - lab.run.playhead);
+  for (const at of instants(how.past, random.nextBelow(endsAt - PAST_MICROS), PAST_MICROS)) {
+    const q = await lab.lookingBack(at);
+    if (q === undefined) continue;
+    found.push(...(await liesAt(q, run, random, how, tally)).map((lie) => `looking back: ${lie}`));
+    tally.past++;
+  }
+  return found;
+}
+
+/** What is said and is not so. @param q the present of the run, or an instant of its past that is looked at */
+async function liesAt(
+  q: Inquiry,
+  { lab, witness, verdicts }: RandomRun,
+  random: Prng,
+  how: Questioning,
+  tally: Tally,
+): Promise<readonly string[]> {
+  const found: string[] = [];
+  const momentOf = (at: number, event = 0): Moment =>
+    new Moment(witness, at, witness.get(event), async (when, actor, question) =>
+      (when === q.now ? q.run : await lab.recall(when))?.ask(actor, question),
+    );
+  const isSo = (reason: WhyReason): boolean | Promise<boolean> => {
+    const { fact, event, of } = reason;
+    if (of === undefined) return holds(fact, momentOf(q.now, event));
+    // One of an earlier instant comes again and again, and may need that instant played again.
+    const claim = JSON.stringify(reason);
+    const verdict = verdicts.get(claim) ?? holds(fact, momentOf(of, event));
+    verdicts.set(claim, verdict);
+    return verdict;
+  };
+  const forgetful: Inquiry = { ...q, earlier: () => Promise.resolve(undefined) };
+  const selections = [...(await selectionsAt(q, lab.items, witness, random, how.share))];
+  for (const selection of selections) {
+    const { question, reasons, chain } = await answers.why(random.nextFloat() < how.replayed ? q : forgetful, selection);
+    const asked = `asked at ${q.now} of ${JSON.stringify(selection ?? 'all')}: ${question.type}`;
+    count(tally.questions, question.type);
+    const isTrue =
+      question.type === 'forgotten' ? isForgotten(selection, witness, lab.run.window.since) : isTrueQuestion(question, momentOf(q.now));
+    if (!isTrue) found.push(`question ${JSON.stringify(question)} ${asked}`);
+    for (const reason of [...reasons, ...chain]) {
+      count(tally.claims, reason.fact.type);
+      if (!(await isSo(reason))) found.push(`${JSON.stringify(reason)}, ${asked}`);
+    }
+    // Now and then somebody chooses a reason, and so asks about its event.
+    const chosen = random.nextBelow(8) === 0 ? reasons[random.nextBelow(reasons.length + 1)] : undefined;
+    if (chosen?.at !== undefined)
+      selections.push(
+        chosen.fact.type === 'message' ? { type: 'message', id: chosen.event } : { type: 'event', id: chosen.event, at: chosen.at },
+      );
+    if (selection?.type === 'request') found.push(...lifeLies(q, selection.id, witness));
+  }
+  return [...found, ...pageLies(q.run as LiveRun, momentOf(q.now))]; // LiveLab asks about one that is played
+}
+
+/** Stages of a request's life that did not begin with their event, or had not ended by now. */
+function lifeLies(q: Inquiry, id: number, witness: Witness): readonly string[] {
+  const stages = answers.life(q, id)?.stages ?? [];
+  return stages
+    .filter(({ event, from, to = q.now, lost }) => {
+      const isLost = witness.effectsOf(event).some((told) => told.event.type === 'message-lost');
+      return witness.get(event)?.at !== from || to < from || to > q.now || (lost && !isLost);
+    })
+    .map((stage) => `life of ${id} at ${q.now}: ${JSON.stringify(stage)}`);
+}

@@ -1,0 +1,32 @@
+/** Each kind of reason with what checks it against the run. A kind that has none does not compile. */
+
+import { ELECTION_CLAIMS } from '#runtime/why/testing/election-claims.ts';
+import { holdsOfFeed } from '#runtime/why/testing/feed-claims.ts';
+import { LOG_CLAIMS } from '#runtime/why/testing/log-claims.ts';
+import type { Moment } from '#runtime/why/testing/moment.ts';
+import { NETWORK_CLAIMS, REQUEST_CLAIMS } from '#runtime/why/testing/request-claims.ts';
+import type { WhyFact } from '#protocol/why/why.ts';
+
+type Kind = WhyFact['type'];
+/**
+ * Written from what the words say. The moment is that of which the reason speaks, its event that which the reason
+ * names.
+ */
+type Check<K extends Kind> = (fact: Extract<WhyFact, { readonly type: K }>, moment: Moment) => boolean | Promise<boolean>;
+export type Claims<K extends Kind> = { readonly [T in K]: Check<T> };
+
+const CLAIMS: Claims<Kind> = {
+  happened: ({ item }, moment) => holdsOfFeed(item, moment),
+  ...ELECTION_CLAIMS,
+  ...LOG_CLAIMS,
+  ...NETWORK_CLAIMS,
+  ...REQUEST_CLAIMS,
+};
+
+export const REASON_KINDS: readonly string[] = Object.keys(CLAIMS);
+
+/** Whether what a reason says is so. */
+export function holds(fact: WhyFact, moment: Moment): boolean | Promise<boolean> {
+  const check = CLAIMS[fact.type] as (fact: WhyFact, moment: Moment) => boolean | Promise<boolean>; // the one of its type
+  return check(fact, moment);
+}

@@ -1,0 +1,137 @@
+/**
+ * Requests per second: closed-loop clients against a cluster, as fast as possible, with nothing drawn. Every put is
+ * durable on a majority before it is answered, every get is linearizable, and the whole trace is hashed.
+ */
+
+import { endpointOf } from '#base/text/member-urls.ts';
+import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
+import type { NodeHost } from '#sim/state/node-host.ts';
+import { leaderName } from '#sim/conditions/answers.ts';
+import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
+import { newRunSpec } from '#sim/run/spec.ts';
+import { World } from '#sim/world/world.ts';
+
+export interface LoadBenchOptions {
+  readonly nodes: number;
+  readonly clients: number;
+  readonly valueBytes: number;
+  /** Each client reads a key of its own instead. */
+  readonly gets?: boolean;
+  /** Fixed latency (µs) of every network way and of the log's fsync; undefined: the ranges of a run's defaults. */
+  readonly latencyMicros: number | undefined;
+  /** Wall ms that are measured, after a tenth of them to warm up. */
+  readonly wallMillis: number;
+}
+
+export interface LoadBench {
+  readonly answered: number;
+  readonly wallMillis: number;
+  readonly perSecond: number;
+  readonly instants: number;
+  readonly virtualMicros: number;
+  readonly traceBytes: number;
+  readonly hash: string;
+  /** Share of the wall time spent waiting for the members. */
+  readonly membersShare: number;
+}
+
+const BOOT_MICROS_MAX = 20_000_000;
+
+/** Mutable counters of one measurement. */
+interface Meter {
+  instants: number;
+  waited: number;
+}
+
+/** @param now wall µs */
+export async function benchLoad(options: LoadBenchOptions, newHost: () => Promise<NodeHost>, now: () => number): Promise<LoadBench> {
+  const host = await newHost();
+  const world = World.begin({ spec: newRunSpec(1, runOptions(options)), programs: LOAD_PROGRAMS });
+  const meter: Meter = { instants: 0, waited: 0 };
+  try {
+    while (leaderName(world) === undefined || world.now < 3_000_000) {
+      if (world.now > BOOT_MICROS_MAX) throw new Error('no leader within 20 s of virtual time');
+      await playOne(world, host, meter, now);
+    }
+    if (options.gets === true) {
+      startClients(world, { ...options, gets: false }, 'before', options.clients);
+      while (answeredTo(world, 'before') < options.clients) await playOne(world, host, meter, now);
+    }
+    startClients(world, options, 'load', 0);
+    await playFor(options.wallMillis / 10, world, host, meter, now);
+    meter.instants = 0;
+    meter.waited = 0;
+    const before = answeredTo(world, 'load');
+    const began = { wall: now(), virtual: world.now, bytes: world.traceHash().bytes };
+    await playFor(options.wallMillis, world, host, meter, now);
+    const wallMicros = now() - began.wall;
+    const answered = answeredTo(world, 'load') - before;
+    const { hash, bytes } = world.traceHash();
+    return {
+      answered,
+      wallMillis: wallMicros / 1000,
+      perSecond: (answered / wallMicros) * 1_000_000,
+      instants: meter.instants,
+      virtualMicros: world.now - began.virtual,
+      traceBytes: bytes - began.bytes,
+      hash,
+      membersShare: meter.waited / wallMicros,
+    };
+  } finally {
+    await host.dispose();
+  }
+}
+
+function runOptions({ nodes, latencyMicros }: LoadBenchOptions): RunOptions {
+  const defaults = { ...defaultRunOptions(), nodes };
+  if (latencyMicros === undefined) return defaults;
+  const fixed = { minMicros: latencyMicros, maxMicros: latencyMicros };
+  return { ...defaults, peerLatency: fixed, clientLatency: fixed, walLatency: fixed };
+}
+
+/** What a load has had acknowledged; all of it once it has ended. */
+function answeredTo(world: World, load: string): number {
+  for (const client of world.core.clients.values()) {
+    const state = client.processes.get(load)?.state;
+    if (typeof state === 'object' && state !== null && 'acked' in state) return Number(state.acked);
+  }
+  return Infinity;
+}
+
+/** All clients ask the leader, as etcd's own benchmark does. @param count how often in all; 0: without end */
+function startClients(world: World, options: LoadBenchOptions, load: string, count: number): void {
+  const leader = world.core.slots.find((s) => s.name === leaderName(world));
+  const endpoint = endpointOf(leader?.config.clientUrls[0] ?? '');
+  const argv = [
+    'writer',
+    '--endpoints',
+    endpoint,
+    '--lanes',
+    String(options.clients),
+    '--bytes',
+    String(options.valueBytes),
+    '--pause-ms',
+    '0',
+    '--count',
+    String(count),
+    ...(options.gets === true ? ['--get'] : []),
+  ];
+  const result = world.submit({ type: 'start', process: load, client: 'load', argv, env: {}, stdin: undefined, columns: 0 });
+  if (result.type === 'error') throw new Error(result.message);
+}
+
+async function playFor(wallMillis: number, world: World, host: NodeHost, meter: Meter, now: () => number): Promise<void> {
+  const end = now() + wallMillis * 1000;
+  while (now() < end) await playOne(world, host, meter, now);
+}
+
+async function playOne(world: World, host: NodeHost, meter: Meter, now: () => number): Promise<void> {
+  const { work } = world.collect();
+  const asked = now();
+  const [first] = work;
+  const results =
+    first !== undefined && work.length === 1 ? [await host.perform(first)] : await Promise.all(work.map((w) => host.perform(w)));
+  meter.waited += now() - asked;
+  meter.instants++;
+  world.complete(results);
+}

@@ -1,0 +1,154 @@
+import { describe, expect, it } from 'vitest';
+import { playContract } from '#runtime/workers/contract.ts';
+import { Members } from '#runtime/workers/members.ts';
+import { inWorkers } from '#runtime/testing/in-workers.ts';
+import { ThreadWorker } from '#runtime/testing/test-tab.ts';
+import { simTime } from '#base/brand.ts';
+import { createEtcdHost, ETCD_KIND } from '#sim/hosts/etcd-members.ts';
+import { playUntil } from '#sim/hosts/player.ts';
+import { defaultRunOptions } from '#sim/run/options.ts';
+import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
+import type { NodeHost } from '#sim/state/node-host.ts';
+import { PROGRAMS } from '#sim/traffic/programs.ts';
+import { World } from '#sim/world/world.ts';
+
+interface Rig {
+  readonly members: Members;
+  readonly workers: ThreadWorker[];
+  readonly timers: (() => void)[];
+}
+
+function createRig(): Rig {
+  const workers: ThreadWorker[] = [];
+  const timers: (() => void)[] = [];
+  const members = new Members({
+    memberKind: ETCD_KIND,
+    spawn: () => {
+      const worker = new ThreadWorker();
+      workers.push(worker);
+      return worker;
+    },
+    after: (_millis, run) => {
+      timers.push(run);
+      return () => undefined;
+    },
+  });
+  return { members, workers, timers };
+}
+
+const rest = (): Promise<void> => Promise.resolve();
+
+/** Something is done between two instants, before the first work of each. */
+function between(host: NodeHost, act: () => Promise<void>): NodeHost {
+  let acting: Promise<void> | undefined;
+  const perform: NodeHost['perform'] = async (work) => {
+    acting ??= act().finally(() => (acting = undefined));
+    await acting;
+    return host.perform(work);
+  };
+  return {
+    perform,
+    inspect: (actor, question) => host.inspect(actor, question),
+    checkpoint: (actor) => host.checkpoint(actor),
+    restore: (checkpoint, how) => host.restore(checkpoint, how),
+    dispose: () => host.dispose(),
+  };
+}
+
+async function play(world: World, host: NodeHost, until: number): Promise<void> {
+  for (let next = world.nextInstantAt(); next !== undefined && next <= until; next = world.nextInstantAt()) {
+    const { work } = world.collect();
+    world.complete(await Promise.all(work.map((w) => host.perform(w))));
+  }
+  world.advanceTo(simTime(until));
+}
+
+const spec: RunSpec = {
+  ...newRunSpec(7, defaultRunOptions()),
+  commands: [
+    { at: 300_000, command: { type: 'kill', nodes: ['etcd-2'], powerLoss: true } },
+    { at: 600_000, command: { type: 'restart', nodes: ['etcd-2'] } },
+    { at: 700_000, command: { type: 'kill', nodes: ['etcd-1'], powerLoss: false } },
+    { at: 800_000, command: { type: 'wipe', nodes: ['etcd-1'] } },
+    { at: 900_000, command: { type: 'restart', nodes: ['etcd-1'] } },
+  ],
+};
+
+/** The trace that members in one thread have. */
+function expected(): World {
+  const world = World.begin({ spec, programs: PROGRAMS });
+  playUntil(world, createEtcdHost(), simTime(2_000_000));
+  return world;
+}
+
+describe('members', () => {
+  it('keep the contract of hosts when they move between workers and this thread, and workers die, all the time', async () => {
+    let [moved, died] = [0, 0];
+    const reports = await playContract(async () => {
+      const { members, workers } = createRig();
+      let n = 0;
+      return between(members, async () => {
+        n++;
+        if (n % 97 === 0) await members.gather();
+        else if (n % 50 < 40) await members.spread();
+        if (n % 97 === 0) moved++;
+        if (n % 333 !== 0) return;
+        const living = workers.filter(({ isEnded }) => !isEnded);
+        living[n % living.length]?.fail('out of memory');
+        died++;
+      });
+    });
+    expect(reports.filter(({ error }) => error !== undefined)).toEqual([]);
+    expect(reports.length).toBeGreaterThan(5);
+    expect(moved).toBeGreaterThan(20);
+    expect(died).toBeGreaterThan(10);
+  });
+
+  it('begin in this thread, and have a worker each when these are loaded', async () => {
+    const { members, workers } = createRig();
+    const world = World.begin({ spec, programs: PROGRAMS });
+    await play(world, members, 100_000);
+    expect(workers).toHaveLength(0);
+    expect(await members.spread()).toBe(false);
+    await new Promise((resolve) => setTimeout(resolve));
+    expect(await members.spread()).toBe(true);
+    await play(world, members, 2_000_000);
+    expect(world.traceHash()).toEqual(expected().traceHash());
+    expect(workers.map(({ isEnded }) => isEnded)).toEqual([false, false, false]);
+    await members.gather();
+    expect(workers.every(({ isEnded }) => isEnded)).toBe(true);
+  });
+
+  it('go on when a worker fails, falls silent, or dies as often as it is made', async () => {
+    const { members, workers, timers } = createRig();
+    const world = World.begin({ spec, programs: PROGRAMS });
+    const host = inWorkers(members, rest);
+    await play(world, host, 200_000);
+    workers[0]?.fail('out of memory');
+    const mute = workers[1];
+    if (mute !== undefined) mute.isMute = true;
+    const playing = play(world, members, 500_000);
+    setTimeout(() => {
+      for (const fire of timers) fire();
+    });
+    await playing;
+    for (let n = 0; n < 10; n++) {
+      await members.spread();
+      for (const worker of workers) worker.fail('not today');
+      await new Promise((resolve) => setTimeout(resolve));
+    }
+    expect(workers.length).toBeLessThanOrEqual(9); // it is given up
+    await play(world, members, 2_000_000);
+    expect(world.traceHash()).toEqual(expected().traceHash());
+  });
+
+  it('stay in this thread where there are no workers, and answer nothing before they run', async () => {
+    const members = new Members({ memberKind: ETCD_KIND, after: () => () => undefined });
+    expect(await members.inspect(1, { type: 'raft' })).toBeUndefined();
+    const world = World.begin({ spec, programs: PROGRAMS });
+    await play(world, members, 100_000);
+    expect(await members.spread()).toBe(false);
+    await play(world, members, 2_000_000);
+    expect(world.traceHash()).toEqual(expected().traceHash());
+  });
+});

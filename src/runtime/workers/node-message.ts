@@ -1,0 +1,274 @@
+/**
+ * What the conductor and a member's worker say to each other: one transferred buffer a message,
+ * `varint number, u8 type, body`. A reply carries the number of its request. Both ends are the same build.
+ */
+
+import { unreachable } from '#base/assert.ts';
+import { eventIdFromNumber, simTime } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { DecodeError, Reader, Writer } from '#base/codec.ts';
+import { asPlain, decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import type { Inspection, MemberConfig, StartInfo, StepOutput } from '#etcd/server/contract/step.ts';
+import { readStepInput, readStepOutput, writeStepInput, writeStepOutput } from '#runtime/workers/step-codec.ts';
+import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
+import { readBlocks, writeBlocks } from '#sim/world/checkpoint.ts';
+import type { DiskFate, MemberCheckpoint, MemberOp, RestoreInfo } from '#sim/state/node-host.ts';
+
+export type NodeRequest =
+  | { readonly type: 'perform'; readonly ops: readonly MemberOp[] }
+  | { readonly type: 'inspect'; readonly question: Inspection }
+  | { readonly type: 'checkpoint' }
+  /** The worker has this member from now on. `how`: undefined for one that was never started. */
+  | { readonly type: 'restore'; readonly checkpoint: MemberCheckpoint; readonly how: RestoreInfo | undefined };
+
+/**
+ * A block of a checkpoint: itself, or its place among the blocks of the reply before (those of the state, then those of
+ * the disk).
+ */
+export type SentBlock = Bytes | number;
+export type SentCheckpoint = Omit<MemberCheckpoint, 'stateBlocks' | 'diskBlocks'> & {
+  readonly stateBlocks: readonly SentBlock[];
+  readonly diskBlocks: readonly SentBlock[];
+};
+
+export type NodeReply =
+  | { readonly type: 'done' }
+  | { readonly type: 'performed'; readonly outputs: readonly StepOutput[] }
+  | { readonly type: 'answer'; readonly answer: Plain }
+  | { readonly type: 'checkpoint'; readonly checkpoint: SentCheckpoint }
+  | { readonly type: 'failed'; readonly message: string };
+
+const REQUEST = { perform: 0, inspect: 1, checkpoint: 2, restore: 3 } as const;
+const REPLY = { done: 0, performed: 1, answer: 2, checkpoint: 3, failed: 4 } as const;
+
+// Inspection and MemberConfig are plain data; interfaces just have no index signature.
+
+const writePlain = (w: Writer, value: Plain): Writer => w.bytes(encodePlain(value));
+const readPlain = (r: Reader): Plain => decodePlain(r.bytes());
+
+function writeFate(w: Writer, fate: DiskFate): void {
+  if (fate.type === 'power-loss') w.u8(1).varint(fate.keepBytes);
+  else w.u8(fate.type === 'keep' ? 0 : 2);
+}
+
+function readFate(r: Reader): DiskFate {
+  const tag = r.u8();
+  if (tag === 1) return { type: 'power-loss', keepBytes: r.varint() };
+  return { type: tag === 0 ? 'keep' : 'wipe' };
+}
+
+function writeInfo(w: Writer, info: StartInfo): void {
+  w.varint(info.actor)
+    .varint(info.nextEvent)
+    .varint(info.incarnation)
+    .varint(info.now)
+    .f64(info.wallOffset ?? 0)
+    .varint(info.cause);
+  writePlain(w, info.remote === undefined ? undefined : asPlain(info.remote));
+}
+
+function readInfo(r: Reader): StartInfo {
+  const [actor, nextEvent, incarnation] = [r.varint(), r.varint(), r.varint()];
+  const now = simTime(r.varint());
+  const wallOffset = r.f64();
+  return {
+    actor,
+    nextEvent,
+    incarnation,
+    now,
+    ...(wallOffset === 0 ? {} : { wallOffset }),
+    cause: eventIdFromNumber(r.varint()),
+    remote: readPlain(r) as unknown as StartInfo['remote'], // written by writeInfo of the same build
+  };
+}
+
+const readConfig = (r: Reader): MemberConfig => readPlain(r) as unknown as MemberConfig; // written by writeOp of the same build
+
+function writeOp(w: Writer, op: MemberOp): void {
+  switch (op.type) {
+    case 'step':
+      writeStepInput(w.u8(0), op.input);
+      return;
+    case 'start':
+      writePlain(w.u8(1), asPlain(op.config));
+      writeInfo(w, op.info);
+      return;
+    case 'kill':
+      writeFate(w.u8(2), op.disk);
+      return;
+    case 'disk':
+      writePlain(w.u8(4), asPlain(op.damage));
+      return;
+    case 'files':
+      w.u8(3).text(op.folder).varint(op.files.length);
+      for (const { name, bytes } of op.files) w.text(name).bytes(bytes);
+      return;
+    default:
+      unreachable(op, 'member operation');
+  }
+}
+
+function readOp(r: Reader): MemberOp {
+  const tag = r.u8();
+  if (tag === 0) return { type: 'step', input: readStepInput(r) };
+  if (tag === 1) return { type: 'start', config: readConfig(r), info: readInfo(r) };
+  if (tag === 2) return { type: 'kill', disk: readFate(r) };
+  if (tag === 3)
+    return { type: 'files', folder: r.text(), files: Array.from({ length: r.varint() }, () => ({ name: r.text(), bytes: r.bytes() })) };
+  if (tag === 4) return { type: 'disk', damage: readPlain(r) as unknown as DiskDamage }; // written by writeOp of the same build
+  throw new DecodeError(`unknown member operation ${tag}`);
+}
+
+function writeOps(w: Writer, ops: readonly MemberOp[]): void {
+  w.varint(ops.length);
+  for (const op of ops) writeOp(w, op);
+}
+
+const readOps = (r: Reader): readonly MemberOp[] => Array.from({ length: r.varint() }, () => readOp(r));
+
+function writeCheckpoint(w: Writer, c: MemberCheckpoint): void {
+  w.varint(c.actor).bool(c.state !== undefined);
+  if (c.state !== undefined) w.bytes(c.state);
+  w.bytes(c.disk);
+  writeBlocks(w, c.stateBlocks);
+  writeBlocks(w, c.diskBlocks);
+}
+
+function readCheckpoint(r: Reader): MemberCheckpoint {
+  const actor = r.varint();
+  return { actor, state: r.bool() ? r.bytes() : undefined, disk: r.bytes(), stateBlocks: readBlocks(r), diskBlocks: readBlocks(r) };
+}
+
+function writeSent(w: Writer, c: SentCheckpoint): void {
+  w.varint(c.actor).bool(c.state !== undefined);
+  if (c.state !== undefined) w.bytes(c.state);
+  w.bytes(c.disk);
+  for (const blocks of [c.stateBlocks, c.diskBlocks]) {
+    w.varint(blocks.length);
+    for (const block of blocks) {
+      if (typeof block === 'number') w.varint(block + 1);
+      else w.varint(0).bytes(block);
+    }
+  }
+}
+
+function readSent(r: Reader): SentCheckpoint {
+  const own = { actor: r.varint(), state: r.bool() ? r.bytes() : undefined, disk: r.bytes() };
+  const blocks = (): readonly SentBlock[] =>
+    Array.from({ length: r.varint() }, () => {
+      const known = r.varint();
+      return known === 0 ? r.bytes().slice() : known - 1;
+    });
+  return { ...own, stateBlocks: blocks(), diskBlocks: blocks() };
+}
+
+/**
+ * Everything is written here first and copied once: growing a buffer for each message costs more garbage than the
+ * message.
+ */
+const scratch = new Writer(64 * 1024);
+
+function freshScratch(): Writer {
+  scratch.reset();
+  return scratch;
+}
+
+/** Encodes a request into a buffer of its own, to be transferred. */
+export function encodeRequest(number: number, request: NodeRequest): Uint8Array<ArrayBuffer> {
+  const w = freshScratch();
+  w.varint(number).u8(REQUEST[request.type]);
+  switch (request.type) {
+    case 'perform':
+      writeOps(w, request.ops);
+      break;
+    case 'inspect':
+      writePlain(w, asPlain(request.question));
+      break;
+    case 'restore':
+      writeCheckpoint(w, request.checkpoint);
+      w.bool(request.how !== undefined);
+      if (request.how === undefined) break;
+      writePlain(w, asPlain(request.how.config));
+      writeInfo(w, request.how.info);
+      break;
+    case 'checkpoint':
+      break;
+    default:
+      unreachable(request, 'node request');
+  }
+  return w.finish();
+}
+
+/** Reads a request; byte fields are views into the buffer. @throws DecodeError */
+export function decodeRequest(bytes: Bytes): { readonly number: number; readonly request: NodeRequest } {
+  const r = new Reader(bytes);
+  const number = r.varint();
+  return { number, request: readRequest(r) };
+}
+
+function readRequest(r: Reader): NodeRequest {
+  const tag = r.u8();
+  switch (tag) {
+    case REQUEST.perform:
+      return { type: 'perform', ops: readOps(r) };
+    case REQUEST.inspect:
+      return { type: 'inspect', question: readPlain(r) as unknown as Inspection }; // as above
+    case REQUEST.checkpoint:
+      return { type: 'checkpoint' };
+    case REQUEST.restore:
+      return { type: 'restore', checkpoint: readCheckpoint(r), how: r.bool() ? { config: readConfig(r), info: readInfo(r) } : undefined };
+    default:
+      throw new DecodeError(`unknown request ${tag}`);
+  }
+}
+
+/** Encodes a reply into a buffer of its own, to be transferred. */
+export function encodeReply(number: number, reply: NodeReply): Uint8Array<ArrayBuffer> {
+  const w = freshScratch();
+  w.varint(number).u8(REPLY[reply.type]);
+  switch (reply.type) {
+    case 'done':
+      break;
+    case 'performed':
+      w.varint(reply.outputs.length);
+      for (const output of reply.outputs) writeStepOutput(w, output);
+      break;
+    case 'answer':
+      writePlain(w, reply.answer);
+      break;
+    case 'checkpoint':
+      writeSent(w, reply.checkpoint);
+      break;
+    case 'failed':
+      w.text(reply.message);
+      break;
+    default:
+      unreachable(reply, 'node reply');
+  }
+  return w.finish();
+}
+
+/** Reads a reply; byte fields are views into the buffer. @throws DecodeError */
+export function decodeReply(bytes: Bytes): { readonly number: number; readonly reply: NodeReply } {
+  const r = new Reader(bytes);
+  const number = r.varint();
+  return { number, reply: readReply(r) };
+}
+
+function readReply(r: Reader): NodeReply {
+  const tag = r.u8();
+  switch (tag) {
+    case REPLY.done:
+      return { type: 'done' };
+    case REPLY.performed:
+      return { type: 'performed', outputs: Array.from({ length: r.varint() }, () => readStepOutput(r)) };
+    case REPLY.answer:
+      return { type: 'answer', answer: readPlain(r) };
+    case REPLY.checkpoint:
+      return { type: 'checkpoint', checkpoint: readSent(r) };
+    case REPLY.failed:
+      return { type: 'failed', message: r.text() };
+    default:
+      throw new DecodeError(`unknown reply ${tag}`);
+  }
+}

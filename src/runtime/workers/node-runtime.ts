@@ -1,0 +1,59 @@
+/** One member inside its worker: takes requests one at a time, in order, and answers each. */
+
+import { unreachable } from '#base/assert.ts';
+import type { Bytes } from '#base/bytes.ts';
+import type { NodeReply, NodeRequest, SentBlock, SentCheckpoint } from '#runtime/workers/node-message.ts';
+import { InProcessHost, type MemberKind, type MemberMachine } from '#sim/hosts/in-process-host.ts';
+import { performWork, type MemberCheckpoint } from '#sim/state/node-host.ts';
+import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
+
+/** Mutable; owned by the worker. */
+export class NodeRuntime {
+  readonly #host: InProcessHost<MemberMachine, MemoryDisk>;
+  #actor = 0;
+  /** Blocks of the last checkpoint that went either way, with their places in it. */
+  #known: ReadonlyMap<Bytes, number> = new Map();
+
+  constructor(kind: MemberKind<MemberMachine, MemoryDisk>) {
+    this.#host = new InProcessHost(kind);
+  }
+
+  /** Never throws. */
+  handle(request: NodeRequest): NodeReply {
+    try {
+      return this.#answer(request);
+    } catch (error) {
+      return { type: 'failed', message: error instanceof Error ? `${error.name}: ${error.message}` : String(error) };
+    }
+  }
+
+  #answer(request: NodeRequest): NodeReply {
+    switch (request.type) {
+      case 'perform':
+        return { type: 'performed', outputs: performWork(this.#host, { actor: this.#actor, ops: request.ops }).outputs };
+      case 'inspect':
+        return { type: 'answer', answer: this.#host.inspect(this.#actor, request.question) };
+      case 'checkpoint':
+        return { type: 'checkpoint', checkpoint: this.#shorten(this.#host.checkpoint(this.#actor)) };
+      case 'restore':
+        this.#actor = request.checkpoint.actor;
+        this.#host.restore(request.checkpoint, request.how);
+        this.#know(request.checkpoint);
+        return { type: 'done' };
+      default:
+        return unreachable(request, 'node request');
+    }
+  }
+
+  #know({ stateBlocks, diskBlocks }: MemberCheckpoint): void {
+    this.#known = new Map([...stateBlocks, ...diskBlocks].map((block, i) => [block, i]));
+  }
+
+  /** Blocks that the conductor has are not sent again. */
+  #shorten(checkpoint: MemberCheckpoint): SentCheckpoint {
+    const before = this.#known;
+    this.#know(checkpoint);
+    const short = (blocks: readonly Bytes[]): readonly SentBlock[] => blocks.map((block) => before.get(block) ?? block);
+    return { ...checkpoint, stateBlocks: short(checkpoint.stateBlocks), diskBlocks: short(checkpoint.diskBlocks) };
+  }
+}

@@ -1,0 +1,190 @@
+/**
+ * What etcd does with `--discovery URL` before there is a member: it writes itself down below the URL, a folder of keys
+ * at some other cluster's v2 API, and waits until as many have done so as `_config/size` says. A program of the world,
+ * so that its requests are part of the run. It says its log lines and its result as JSON, a line each, to whoever
+ * starts the member.
+ */
+
+import { endOnSignal, endpointError, exchange, failureText, type EndpointError } from '#terminal/etcdctl-v2/client.ts';
+import { fieldOf, itemsOf, numberOf, parseJson, textOf, type JsonValue } from '#terminal/etcdctl-v2/json.ts';
+import { encodeValues, parseEndpoint, type Endpoint } from '#terminal/etcdctl-v2/url.ts';
+import { become, exit, type Answer, type Ask, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import type { ServerLine } from '#terminal/etcd-flags/start.ts';
+import { fromUtf8 } from '#base/bytes.ts';
+import type { Plain } from '#base/plain.ts';
+
+/** The first word behind `etcd`, which nobody types. */
+export const JOIN = '(join)';
+
+/** What the program says. */
+export type DiscoveryWord =
+  | { readonly type: 'line'; readonly line: ServerLine }
+  | { readonly type: 'cluster'; readonly text: string }
+  | { readonly type: 'failed'; readonly message: string };
+
+/** A member that has written itself down. */
+interface Node {
+  readonly id: string;
+  readonly value: string;
+  readonly created: number;
+}
+
+export const REQUEST_MICROS = 5_000_000;
+const RETRY_TIMER = 2;
+const SECOND_MICROS = 1_000_000;
+/** Doublings of the pause, so that it stays a number. */
+const RETRIES_MAX = 16;
+const KEY_EXISTS = 105;
+
+export const say = (ctx: ScriptContext, word: DiscoveryWord): void => ctx.stdout(`${JSON.stringify(word)}\n`);
+const log = (ctx: ScriptContext, level: ServerLine['level'], message: string, fields: Readonly<Record<string, Plain>>): void =>
+  say(ctx, { type: 'line', line: { level, message, fields } });
+
+/** Whom it asks. */
+interface Place {
+  readonly endpoint: Endpoint;
+  readonly path: string;
+  readonly self: string;
+}
+
+type Heard =
+  | { readonly ok: true; readonly body: JsonValue; readonly index: number }
+  | { readonly ok: false; readonly error: EndpointError };
+
+function* ask(ctx: ScriptContext, { endpoint }: Place, method: string, target: string, body?: string): Generator<Ask, Heard, Answer> {
+  const request = { method, target, ...(body === undefined ? {} : { body, contentType: 'application/x-www-form-urlencoded' }) };
+  const isWatch = target.includes('wait=true');
+  const limits = { authorization: '', headMicros: isWatch ? 0 : SECOND_MICROS, totalMicros: isWatch ? 0 : REQUEST_MICROS };
+  const outcome = yield* exchange(ctx, endpoint, request, limits);
+  const error = endpointError(endpoint, outcome);
+  if (error !== undefined) return { ok: false, error };
+  if (outcome.type !== 'response') return { ok: false, error: { message: outcome.type, connection: true } };
+  const index = outcome.headers.find(([name]) => name.toLowerCase() === 'x-etcd-index')?.[1] ?? '0';
+  return { ok: true, body: parseJson(fromUtf8(outcome.body)), index: Number(index) };
+}
+
+/** `100: Key not found (/discovery) [3]`; undefined for what is no error. */
+function refusal(body: JsonValue): string | undefined {
+  if (body === undefined) return 'client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint';
+  const code = fieldOf(body, 'errorCode');
+  if (code === undefined) return undefined;
+  return `${numberOf(code)}: ${textOf(fieldOf(body, 'message'))} (${textOf(fieldOf(body, 'cause'))}) [${numberOf(fieldOf(body, 'index'))}]`;
+}
+
+const nodeOf = (value: JsonValue): Node => ({
+  id: textOf(fieldOf(value, 'key')).replace(/^.*\//s, ''),
+  value: textOf(fieldOf(value, 'value')),
+  created: numberOf(fieldOf(value, 'createdIndex')),
+});
+
+class Failed extends Error {
+  override readonly name = 'Failed';
+}
+
+/** An answer that is none of an etcd ends the attempt; one that does not come is waited for. */
+function* must(
+  ctx: ScriptContext,
+  place: Place,
+  target: string,
+  what: string,
+): Generator<Ask, Extract<Heard, { readonly ok: true }>, Answer> {
+  for (let retries = 1; ; retries = Math.min(retries + 1, RETRIES_MAX)) {
+    const heard = yield* ask(ctx, place, 'GET', target);
+    if (heard.ok) {
+      const problem = refusal(heard.body);
+      if (problem !== undefined) throw new Failed(problem);
+      return heard;
+    }
+    const url = place.endpoint.base;
+    const error = failureText({ type: 'cluster', errors: [heard.error] });
+    const path = target.replace(/\?.*/, '');
+    const detail = `error #0: ${heard.error.message}\n`;
+    log(ctx, 'warn', 'failed to get from discovery server', { 'discovery-url': url, path, error, 'err-detail': detail });
+    log(ctx, 'info', 'retry connecting to discovery service', { url, reason: what, backoff: `${2 ** retries}s` });
+    ctx.timer(RETRY_TIMER, 2 ** retries * SECOND_MICROS);
+    for (let isOver = false; !isOver;) {
+      const event = yield { type: 'next', lines: false };
+      endOnSignal(event);
+      isOver = event.type === 'timer' && event.timer === RETRY_TIMER;
+    }
+  }
+}
+
+interface Found {
+  readonly nodes: readonly Node[];
+  readonly size: number;
+  readonly index: number;
+}
+
+/** Who is there, in the order in which they came. One too many is told so. */
+function* look(ctx: ScriptContext, place: Place): Generator<Ask, Found, Answer> {
+  const { path, self } = place;
+  const what = 'cluster status check';
+  const config = yield* must(ctx, place, `${path}/_config/size?quorum=false&recursive=false&sorted=false`, what);
+  const text = textOf(fieldOf(fieldOf(config.body, 'node'), 'value'));
+  if (!/^\d{1,9}$/.test(text)) throw new Failed('discovery: size key is bad');
+  const size = Number(text);
+  const listed = yield* must(ctx, place, `${path}?quorum=false&recursive=false&sorted=false`, what);
+  const all = itemsOf(fieldOf(fieldOf(listed.body, 'node'), 'nodes')).map(nodeOf);
+  const nodes = all.filter(({ id }) => id !== '_config').toSorted((a, b) => a.created - b.created);
+  const own = nodes.findIndex(({ id }) => id === self);
+  if (nodes.length >= size && (own < 0 || own >= size)) throw new Failed('discovery: cluster is full');
+  return { nodes, size, index: listed.index };
+}
+
+function* join(ctx: ScriptContext): Script {
+  const [url = '', self = '', value = ''] = ctx.args;
+  try {
+    const parsed = parseEndpoint(url);
+    if (parsed.type === 'error') throw new Failed(parsed.message);
+    const path = url.replace(/^[a-z]+:\/\/[^/]*/, '').replace(/(?<!\/)\/+$/, '');
+    const endpoint = { ...parsed.endpoint, base: url.replace(/^([a-z]+:\/\/[^/]*).*/, '$1') };
+    const place: Place = { endpoint, path, self };
+    yield* look(ctx, place);
+    const created = yield* ask(ctx, place, 'PUT', `${path}/${self}?prevExist=false`, encodeValues({ value }));
+    const problem = created.ok ? refusal(created.body) : created.error.message;
+    if (problem !== undefined) throw new Failed(problem.startsWith(`${KEY_EXISTS}:`) ? 'discovery: found duplicate id' : problem);
+    return become('await', { place: { ...place }, ...(yield* look(ctx, place)), isFirst: true } as unknown as Plain); // made of plain values
+  } catch (error) {
+    return failed(ctx, error);
+  }
+}
+
+function failed(ctx: ScriptContext, error: unknown): ReturnType<typeof exit> {
+  if (!(error instanceof Failed)) throw error;
+  say(ctx, { type: 'failed', message: error.message });
+  return exit(1);
+}
+
+/** Waits for the next one, until all are there. */
+function* wait(ctx: ScriptContext, plain: Plain): Script {
+  const data = plain as unknown as Found & { readonly place: Place; readonly isFirst: boolean }; // only this file enters the phase
+  const { place, nodes, size, index, isFirst } = data;
+  const url = place.endpoint.base;
+  for (const { id } of isFirst ? nodes : nodes.slice(-1)) {
+    const isSelf = id === place.self;
+    log(ctx, 'info', `found ${isSelf ? 'self' : 'peer'} from discovery server`, { 'discovery-url': url, [isSelf ? 'self' : 'peer']: id });
+  }
+  if (nodes.length >= size) {
+    log(ctx, 'info', 'found all needed peers from discovery server', { 'discovery-url': url, 'found-peers': size });
+    say(ctx, { type: 'cluster', text: nodes.map((node) => node.value).join(',') });
+    return exit();
+  }
+  const counts = { 'found-peers': nodes.length, 'needed-peers': size - nodes.length };
+  log(ctx, 'info', 'found peers from discovery server; waiting for more', { 'discovery-url': url, ...counts });
+  try {
+    const target = `${place.path}?recursive=true&wait=true&waitIndex=${index + 1}`;
+    const news = yield* must(ctx, place, target, 'waiting for other nodes');
+    const node = nodeOf(fieldOf(news.body, 'node'));
+    const next = numberOf(fieldOf(fieldOf(news.body, 'node'), 'modifiedIndex'));
+    return become('await', { ...data, nodes: [...nodes, node], index: next, isFirst: false } as unknown as Plain); // made of plain values
+  } catch (error) {
+    return failed(ctx, error);
+  }
+}
+
+/** Of `etcd (join) URL ID NAME=URL,…`, which begins with `join`. */
+export const URL_PHASES = new Map([
+  ['join', join],
+  ['await', wait],
+]);

@@ -1,0 +1,143 @@
+/**
+ * What etcd 3.6 does with `--discovery-token` and `--discovery-endpoints`: it puts a key for itself below
+ * `/_etcd/registry/TOKEN` in another cluster and watches until there are as many as `_config/size` says. It reports as
+ * discovery-program.ts does.
+ */
+
+import type { KeyValue } from '#etcd/api/gen/kv.ts';
+import { PutRequest, RangeRequest, WatchCreateRequest, WatchRequest, WatchResponse } from '#etcd/api/gen/rpc.ts';
+import { KVService, WatchService } from '#etcd/api/rpc.ts';
+import { say } from '#terminal/discovery-program.ts';
+import { endOnSignal } from '#terminal/etcdctl-v2/client.ts';
+import type { Phase } from '#terminal/etcdctl/command.ts';
+import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
+import { become, call, errorText, exit, type Outcome, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import type { ServerLine } from '#terminal/etcd-flags/start.ts';
+import { MICROS_PER_SECOND } from '#base/brand.ts';
+import { fromUtf8, utf8 } from '#base/bytes.ts';
+import { goDuration } from '#base/text/go-duration.ts';
+import type { Plain } from '#base/plain.ts';
+
+const STREAM = 1;
+const RETRY_TIMER = 1;
+/** Doublings of the pause between attempts. */
+const DOUBLINGS_MAX = 8;
+
+type Peer = Readonly<Record<'memberKey' | 'memberInfo', string>>;
+type Attempt = Readonly<{ isRegistered: boolean; failures: number }>;
+type Waiting = Readonly<{ size: number; peers: readonly Peer[] }>;
+
+function log(ctx: ScriptContext, level: ServerLine['level'], message: string, more: ServerLine['fields']): void {
+  const fields = { 'discovery-token': ctx.args[0] ?? '', 'discovery-endpoints': ctx.args[3] ?? '', ...more };
+  say(ctx, { type: 'line', line: { level, message, fields } });
+}
+
+const keyOf = (ctx: ScriptContext, name: string): string => `/_etcd/registry/${ctx.args[0] ?? ''}/${name}`;
+const selfOf = (ctx: ScriptContext): Peer => ({ memberKey: keyOf(ctx, `members/${ctx.args[1] ?? ''}`), memberInfo: ctx.args[2] ?? '' });
+
+function giveUp(ctx: ScriptContext, error: string): Outcome {
+  log(ctx, 'error', 'discovery failed to join cluster', { cluster: '', error });
+  say(ctx, { type: 'failed', message: error });
+  return exit(1);
+}
+
+/** Those that are known and the new ones among some keys, in the order in which they came. */
+function withPeers(ctx: ScriptContext, known: readonly Peer[], kvs: readonly KeyValue[]): readonly Peer[] {
+  const peers = [...known];
+  for (const { key, value } of kvs.toSorted((a, b) => Number(a.createRevision - b.createRevision))) {
+    const peer = { memberKey: fromUtf8(key), memberInfo: fromUtf8(value).trim() };
+    if (!peer.memberInfo.includes('=')) log(ctx, 'warn', 'invalid peer info returned from discovery service', peer);
+    else if (peers.some(({ memberKey }) => memberKey === peer.memberKey))
+      log(ctx, 'warn', 'found duplicate peer from discovery service', peer);
+    else {
+      log(ctx, 'info', 'found peer from discovery service', peer);
+      peers.push(peer);
+    }
+  }
+  return peers;
+}
+
+function* retry(ctx: ScriptContext, { isRegistered, failures }: Attempt, reason = 'cluster status check'): Script {
+  const micros = 2 ** Math.min(failures + 1, DOUBLINGS_MAX) * MICROS_PER_SECOND;
+  log(ctx, 'warn', 'retry connecting to discovery service', { reason, backoff: goDuration(micros) });
+  ctx.timer(RETRY_TIMER, micros);
+  endOnSignal(yield { type: 'next', lines: false });
+  return become('look', { isRegistered, failures: failures + 1 } satisfies Attempt);
+}
+
+/** Reads the size and who is there: before it registers, and after. */
+function* look(ctx: ScriptContext, plain: Plain): Script {
+  const attempt = (plain ?? { isRegistered: false, failures: 0 }) as Attempt; // only this file enters the phase with data
+  const [clusterSizeKey, membersKeyPrefix] = [keyOf(ctx, '_config/size'), keyOf(ctx, 'members')];
+  const config = yield* call(KVService.Range, RangeRequest.create({ key: utf8(clusterSizeKey) }));
+  if (!config.ok) {
+    log(ctx, 'warn', 'failed to get cluster size from discovery service', { clusterSizeKey, error: errorText(config.error) });
+    return yield* retry(ctx, attempt);
+  }
+  const [text] = config.value.kvs.map(({ value }) => fromUtf8(value));
+  if (text === undefined) return giveUp(ctx, 'discovery: size key not found');
+  if (!/^\+?0*[1-9]\d{0,8}$/.test(text)) return giveUp(ctx, 'discovery: size key is bad');
+  const range = { key: utf8(membersKeyPrefix), rangeEnd: prefixEnd(utf8(membersKeyPrefix)) };
+  const listed = yield* call(KVService.Range, RangeRequest.create(range));
+  if (!listed.ok) {
+    log(ctx, 'warn', 'failed to get cluster members from discovery service', { membersKeyPrefix, error: errorText(listed.error) });
+    return yield* retry(ctx, attempt);
+  }
+  const size = Number(text);
+  const peers = withPeers(ctx, [], listed.value.kvs).slice(0, size);
+  const isFull = peers.length === size;
+  if (isFull && !peers.some(({ memberKey }) => memberKey === selfOf(ctx).memberKey)) return giveUp(ctx, 'discovery: cluster is full');
+  if (!attempt.isRegistered) return yield* register(ctx, attempt);
+  if (isFull) return finish(ctx, peers);
+  const value = WatchCreateRequest.create({ ...range, startRevision: (listed.value.header?.revision ?? 0n) + 1n });
+  ctx.open(STREAM, WatchService.Watch.path, WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish());
+  log(ctx, 'info', 'waiting for peers from discovery service', { clusterSize: size, 'found-peers': peers.length });
+  return become('watch', { size, peers } satisfies Waiting);
+}
+
+function* register(ctx: ScriptContext, attempt: Attempt): Script {
+  const { memberKey, memberInfo } = selfOf(ctx);
+  const put = yield* call(KVService.Put, PutRequest.create({ key: utf8(memberKey), value: utf8(memberInfo) }));
+  if (!put.ok) {
+    log(ctx, 'warn', 'failed to register members itself to the discovery service', { memberKey, error: errorText(put.error) });
+    return yield* retry(ctx, attempt, 'register member itself');
+  }
+  log(ctx, 'info', 'register member itself successfully', { memberKey, memberInfo });
+  return become('look', { isRegistered: true, failures: 0 } satisfies Attempt);
+}
+
+/**
+ * Takes one answer of the watch. Deviation: after a watch that broke it reads the list again, where etcd's client
+ * resumes.
+ */
+function* watch(ctx: ScriptContext, plain: Plain): Script {
+  const { size, peers: known } = plain as Waiting; // only this file enters the phase
+  const event = yield { type: 'next', lines: false };
+  endOnSignal(event);
+  const response = event.type === 'stream' ? WatchResponse.decode(event.body) : undefined;
+  if (response === undefined || response.canceled) {
+    ctx.close(STREAM);
+    return yield* retry(ctx, { isRegistered: true, failures: 0 });
+  }
+  const peers = withPeers(
+    ctx,
+    known,
+    response.events.flatMap(({ kv }) => kv ?? []),
+  );
+  if (peers.length < size) return become('watch', { size, peers } satisfies Waiting);
+  log(ctx, 'info', 'found all needed peers from discovery service', { clusterSize: size, 'found-peers': peers.length });
+  return finish(ctx, peers.slice(0, size));
+}
+
+function finish(ctx: ScriptContext, peers: readonly Peer[]): Outcome {
+  const cluster = peers.map(({ memberInfo }) => memberInfo).join(',');
+  log(ctx, 'info', 'discovery joined cluster successfully', { cluster });
+  say(ctx, { type: 'cluster', text: cluster });
+  return exit();
+}
+
+/** Of `etcd (join) TOKEN ID NAME=URL,… ENDPOINT,…`, which begins with `look`. */
+export const TOKEN_PHASES = new Map<string, Phase>([
+  ['look', look],
+  ['watch', watch],
+]);

@@ -1,0 +1,46 @@
+/** The flags by which a member finds the others of a new cluster, and which of them do not go together. */
+
+import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
+import type { FlagValues } from '#terminal/etcd-flags/flag-values.ts';
+import { isFrom } from '#base/profile.ts';
+
+/** Another cluster in which the members register: by its v2 API, where the token is a URL, or by v3 at `endpoints`. */
+export interface Registry {
+  readonly type: 'registry';
+  readonly token: string;
+  readonly endpoints: string | undefined;
+  readonly fallback: string;
+}
+
+/** How a member finds the others, besides `--initial-cluster`. */
+export type Discovery = Registry | { readonly type: 'srv'; readonly domain: string; readonly service: string };
+
+const OF_V2 = ['discovery', 'discovery-proxy'];
+const OF_V3 = ['token', 'endpoints', 'cert', 'key', 'cacert', 'user', 'password'].map((name) => `discovery-${name}`);
+
+function problemOf(text: (name: string) => string, isNewer: boolean): string | undefined {
+  const has = (name: string): boolean => text(name) !== '';
+  if (isNewer && text('discovery-fallback') === 'proxy')
+    return `v2 proxy is deprecated, and --discovery-fallback can't be configured as "proxy"`;
+  if (['initial-cluster', 'discovery', 'discovery-endpoints', 'discovery-srv'].filter(has).length > 1)
+    return `multiple discovery or bootstrap flags are set. Choose one of "initial-cluster", "discovery"${isNewer ? ', "discovery-endpoints"' : ''} or "discovery-srv"`;
+  if (OF_V2.some(has) && OF_V3.some(has))
+    return `both v2 discovery settings (${OF_V2.join(', ')}) and v3 discovery settings (${OF_V3.join(', ')}) are set`;
+  if (has('discovery-token') !== has('discovery-endpoints')) return 'both --discovery-token and --discovery-endpoints must be set';
+  if (has('discovery-endpoints') && text('discovery-endpoints').split(',').includes(''))
+    return '--discovery-endpoints must not contain empty endpoints';
+  return undefined;
+}
+
+/** @throws ServerProblem */
+export function discoveryOf(values: FlagValues, profile: string): Discovery | undefined {
+  const text = (name: string): string => values.get(name) ?? '';
+  const isNewer = isFrom(profile, '3.6');
+  const problem = problemOf(text, isNewer);
+  if (problem !== undefined) throw new ServerProblem('verify', problem);
+  const token = text('discovery') || text('discovery-token');
+  const fallback = text('discovery-fallback') || (isNewer ? 'exit' : 'proxy');
+  if (token !== '') return { type: 'registry', token, endpoints: text('discovery-endpoints') || undefined, fallback };
+  const domain = text('discovery-srv');
+  return domain === '' ? undefined : { type: 'srv', domain, service: text('discovery-srv-name') };
+}

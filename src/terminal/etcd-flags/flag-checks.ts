@@ -1,0 +1,57 @@
+/** What etcd refuses or warns of among flags whose values are well formed one by one (embed.Config.Validate). */
+
+import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
+import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
+import { parseDuration } from '#terminal/text/duration.ts';
+import { formatDuration } from '#base/text/go-duration.ts';
+import { goQuote } from '#base/text/go-quote.ts';
+import { isFrom } from '#base/profile.ts';
+
+const CHECKPOINT = 'experimental-enable-lease-checkpoint';
+const PERSIST = 'experimental-enable-lease-checkpoint-persist';
+
+function checkTls(values: FlagValues): void {
+  const [min = '', max = '', ciphers = ''] = ['tls-min-version', 'tls-max-version', 'cipher-suites'].map((name) => values.get(name));
+  const unknown = [min, max].find((version) => !['', 'TLS1.2', 'TLS1.3'].includes(version));
+  if (unknown !== undefined)
+    throw new ServerProblem('verify', `unexpected TLS version ${goQuote(unknown)} (must be one of: TLS1.2, TLS1.3)`);
+  if (max !== '' && min > max) throw new ServerProblem('verify', `min version (${min}) is greater than max version (${max})`);
+  if (min === 'TLS1.3' && ciphers !== '')
+    throw new ServerProblem('verify', 'cipher suites cannot be configured when only TLS1.3 is enabled');
+}
+
+function checkListeners(values: FlagValues, isNewer: boolean): void {
+  const clients = (values.get('listen-client-urls') ?? 'http://localhost:2379').split(',');
+  const shared = values
+    .get('listen-client-http-urls')
+    ?.split(',')
+    .find((url) => clients.includes(url));
+  // 3.5 names flags that it does not have.
+  const flag = isNewer ? '--listen-client' : '--client-listen';
+  if (shared !== undefined)
+    throw new ServerProblem('fatal', `cannot bind both ${flag}-urls and ${flag}-http-urls on the same url ${shared}`);
+}
+
+/**
+ * @param values by the names of 3.5
+ * @returns warnings
+ * @throws ServerProblem
+ */
+export function checkFlags(values: FlagValues, profile: string): readonly string[] {
+  if (!isFrom(profile, '3.5')) return [];
+  const isNewer = isFrom(profile, '3.6');
+  const isOn = (name: string): boolean => isTrue(values.get(name) ?? '');
+  if (isOn(PERSIST) && !isOn(CHECKPOINT)) throw new ServerProblem('verify', `setting ${PERSIST} requires ${CHECKPOINT}`);
+  const span = parseDuration(values.get('experimental-compact-hash-check-time') ?? '');
+  if (span.type === 'ok' && span.nanos <= 0)
+    throw new ServerProblem(
+      'verify',
+      `--${isNewer ? '' : 'experimental-'}compact-hash-check-time must be >0 (set to ${formatDuration(span.nanos)})`,
+    );
+  checkTls(values);
+  checkListeners(values, isNewer);
+  if (isOn(PERSIST) || !isOn(CHECKPOINT)) return [];
+  return [
+    `Detected that checkpointing is enabled without persistence. Consider enabling ${isNewer ? 'feature gate LeaseCheckpointPersist' : PERSIST}`,
+  ];
+}

@@ -1,0 +1,115 @@
+/**
+ * The values of etcd's flags from a command line, the environment or a configuration file, as texts that were checked
+ * one by one.
+ */
+
+import { goQuote } from '#base/text/go-quote.ts';
+import { parseDuration } from '#terminal/text/duration.ts';
+import { urlProblem } from '#base/text/member-urls.ts';
+import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
+import { flagNames, kindOf } from '#terminal/etcd-flags/flag-table.ts';
+import { isFrom } from '#base/profile.ts';
+import { parseBool } from '#base/text/go-bool.ts';
+
+/** Values by flag name, and the names in the order that they were given. */
+export type FlagValues = ReadonlyMap<string, string>;
+
+/** What was asked for. */
+export type Asked = { readonly type: 'help' } | { readonly type: 'version' } | { readonly type: 'start'; readonly values: FlagValues };
+
+/** A bool as Go reads it; the text was checked. */
+export const isTrue = (text: string): boolean => parseBool(text) === true;
+
+/** Of the flags that take one of a few words. */
+function choiceProblem(name: string, text: string, profile: string): string | undefined {
+  if (name === 'discovery-fallback' && text !== 'exit' && text !== 'proxy') return 'invalid value';
+  if (name !== 'v2-deprecation') return undefined;
+  const stages = [isFrom(profile, '3.6') ? 'write-only-skip-check' : 'not-yet', 'write-only', 'write-only-drop-data', 'gone'];
+  return stages.includes(text) ? undefined : `invalid value ${goQuote(text)}`;
+}
+
+/** What is wrong with a flag's value, in Go's words; undefined if nothing. */
+export function valueProblem(name: string, text: string, profile: string): string | undefined {
+  switch (kindOf(name, profile)) {
+    case undefined:
+    case 'ignored':
+      return undefined;
+    case 'string':
+      return choiceProblem(name, text, profile);
+    case 'bool':
+      return parseBool(text) === undefined ? 'parse error' : undefined;
+    case 'uint':
+      return /^\d+$/.test(text) && Number.isSafeInteger(Number(text)) ? undefined : 'parse error';
+    case 'int':
+      return /^[+-]?\d+$/.test(text) && Number.isSafeInteger(Number(text)) ? undefined : 'parse error';
+    case 'duration':
+      return parseDuration(text).type === 'ok' ? undefined : 'parse error';
+    case 'cluster-state':
+      return text === 'new' || text === 'existing' ? undefined : 'invalid value';
+    case 'urls':
+      return text === '' ? undefined : urlProblem(text.split(','));
+  }
+}
+
+/**
+ * Reads a command line as Go's flag package does: one dash or two, a value glued with `=` or as the next word, a bool
+ * only glued.
+ * @param args words after `etcd`
+ * @throws ServerProblem
+ */
+export function readCommandLine(args: readonly string[], profile: string): Asked {
+  const values = new Map<string, string>();
+  let i = 0;
+  for (let word = args[i]; word?.startsWith('-') === true && word !== '-'; word = args[i]) {
+    i++;
+    if (word === '--') break;
+    const [name = '', glued] = word.replace(/^--?/, '').split(/=(.*)/s);
+    if (name === '' || name.startsWith('-')) throw new ServerProblem('usage', `bad flag syntax: ${word}`);
+    if (name === 'h' || name === 'help') return { type: 'help' };
+    const kind = kindOf(name, profile);
+    if (kind === undefined) throw new ServerProblem('usage', `flag provided but not defined: -${name}`);
+    const value = glued ?? (kind === 'bool' || kind === 'ignored' ? 'true' : args[i++]);
+    if (value === undefined) throw new ServerProblem('usage', `flag needs an argument: -${name}`);
+    const problem = valueProblem(name, value, profile);
+    if (problem !== undefined) {
+      const what = kind === 'bool' ? 'invalid boolean value' : 'invalid value';
+      throw new ServerProblem('usage', `${what} ${goQuote(value)} for ${kind === 'bool' ? '' : 'flag '}-${name}: ${problem}`);
+    }
+    values.set(name, value);
+  }
+  const extra = args[i];
+  if (extra !== undefined) throw new ServerProblem('verify', `'${extra}' is not a valid flag`);
+  return isTrue(values.get('version') ?? '') ? { type: 'version' } : { type: 'start', values };
+}
+
+/** The environment variable of a flag: `ETCD_INITIAL_CLUSTER`. */
+export const variableOf = (name: string): string => `ETCD_${name.toUpperCase().replaceAll('-', '_')}`;
+
+/** What the environment adds to a command line, and variables that no flag has. */
+export interface FromEnvironment {
+  readonly values: FlagValues;
+  readonly unknown: readonly string[];
+}
+
+/**
+ * Adds `ETCD_…` variables for flags that the command line leaves out; an empty one counts as none. One for a flag that
+ * is given too is refused, as etcd does not choose between them.
+ * @throws ServerProblem
+ */
+export function withEnvironment(values: FlagValues, env: Readonly<Record<string, string>>, profile: string): FromEnvironment {
+  const all = new Map(values);
+  const names = new Map(flagNames(profile).map((name) => [variableOf(name), name]));
+  const unknown: string[] = [];
+  for (const [variable, text] of Object.entries(env)) {
+    const name = names.get(variable);
+    if (name !== undefined && values.has(name)) throw new ServerProblem('conflict', variable);
+    if (!variable.startsWith('ETCD_') || text === '') continue;
+    if (name === undefined) unknown.push(`${variable}=${text}`);
+    else {
+      const problem = valueProblem(name, text, profile);
+      if (problem !== undefined) throw new ServerProblem('verify', `invalid value ${goQuote(text)} for ${variable}: ${problem}`);
+      all.set(name, text);
+    }
+  }
+  return { values: all, unknown };
+}

@@ -1,0 +1,47 @@
+/** `etcd` as a process of the world: its version, and the search for other members before there is one. */
+
+import type { Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
+import { JOIN, REQUEST_MICROS, URL_PHASES } from '#terminal/discovery-program.ts';
+import { bytesOfText } from '#base/bytes.ts';
+import { releaseOf } from '#base/profile.ts';
+import { TOKEN_PHASES } from '#terminal/discovery-v3-program.ts';
+import { launch, readsInput, resume } from '#terminal/etcdctl/runner.ts';
+
+interface Said {
+  readonly stdout?: string;
+  readonly stderr?: string;
+  readonly code: number;
+}
+
+/** A program that answers at once. */
+const atOnce = (run: (args: readonly string[], start: ProgramStart) => Said): Program => ({
+  start: (s) => {
+    const { stdout, stderr, code } = run(s.argv.slice(1), s);
+    const effects: ProgramEffect[] = [];
+    if (stdout !== undefined) effects.push({ type: 'stdout', data: bytesOfText(stdout) });
+    if (stderr !== undefined) effects.push({ type: 'stderr', data: bytesOfText(stderr) });
+    return { state: null, effects: [...effects, { type: 'exit', code }] };
+  },
+  step: (state) => ({ state, effects: [] }),
+});
+
+const version = atOnce((args, s) =>
+  args.includes('--version')
+    ? { stdout: `etcd Version: ${releaseOf(s.profile).version}\nGit SHA: none\nGo Version: none\nGo OS/Arch: none\n`, code: 0 }
+    : { stderr: 'etcd: a member is started by the terminal itself, not by a program in it\n', code: 1 },
+);
+
+const PHASES = new Map([...URL_PHASES, ...TOKEN_PHASES]);
+
+function discover(start: ProgramStart): ProgramStep {
+  const args = start.argv.slice(2);
+  const endpoints = args[3]?.split(',') ?? [];
+  const phase = endpoints.length === 0 ? 'join' : 'look';
+  return launch(PHASES, { start, phase, args, flags: {}, changed: [], dash: -1, endpoints, timeoutMicros: REQUEST_MICROS });
+}
+
+export const etcd: Program = {
+  start: (start) => (start.argv[1] === JOIN ? discover(start) : version.start(start)),
+  step: (state, event, now) => resume(PHASES, state, event, now),
+  reads: readsInput,
+};

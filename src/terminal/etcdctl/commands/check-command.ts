@@ -1,0 +1,38 @@
+/** etcdctl check …: its subcommands and their flags. */
+
+import { datascale, datascaleRun } from '#terminal/etcdctl/commands/check-datascale.ts';
+import { perf, perfRun } from '#terminal/etcdctl/commands/check.ts';
+import type { Command } from '#terminal/etcdctl/command.ts';
+import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
+
+const flags = (prefix: string): readonly FlagSpec[] => [
+  { name: 'auto-compact', type: 'bool', fallback: 'false', usage: 'compact the store afterwards' },
+  { name: 'auto-defrag', type: 'bool', fallback: 'false', usage: 'defragment the members afterwards' },
+  { name: 'load', type: 'string', fallback: 's', usage: 's (small), m (medium), l (large) or xl (xLarge)' },
+  { name: 'prefix', type: 'string', fallback: prefix, usage: 'where its keys go' },
+];
+
+export const checkCommand: Command = {
+  name: 'check',
+  use: '<subcommand>',
+  short: 'Measures a cluster',
+  flags: [],
+  children: [
+    {
+      name: 'datascale',
+      use: '[options]',
+      short: 'Measures the memory that keys take',
+      flags: flags('/etcdctl-check-datascale/'),
+      run: datascale,
+      phases: { 'check datascale run': datascaleRun },
+    },
+    {
+      name: 'perf',
+      use: '[options]',
+      short: 'Measures writes for a minute',
+      flags: flags('/etcdctl-check-perf/'),
+      run: perf,
+      phases: { 'check perf run': perfRun },
+    },
+  ],
+};

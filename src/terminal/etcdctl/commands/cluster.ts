@@ -1,0 +1,224 @@
+/** etcdctl member … and move-leader. */
+
+import {
+  MemberAddRequest,
+  MemberListRequest,
+  MemberPromoteRequest,
+  MemberRemoveRequest,
+  MemberUpdateRequest,
+  MoveLeaderRequest,
+  StatusRequest,
+  type Member,
+  type MemberListResponse,
+} from '#etcd/api/gen/rpc.ts';
+import { ClusterService, MaintenanceService } from '#etcd/api/rpc.ts';
+import { goQuote } from '#base/text/go-quote.ts';
+import { isFrom } from '#base/profile.ts';
+import type { Command } from '#terminal/etcdctl/command.ts';
+import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
+import { field, outputFormat, printHeader, printJson, printMessage, printRest, idField } from '#terminal/etcdctl/output/display.ts';
+import { parseGoInt, type FlagSpec } from '#terminal/etcdctl/flags.ts';
+import { hexId, jsonObject, type Json } from '#terminal/etcdctl/output/go-text.ts';
+import { urlProblem } from '#base/text/member-urls.ts';
+import { exit, Exit, fail, flagBool, flagList, flagString, must, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import { table } from '#terminal/etcdctl/output/table.ts';
+
+const HEADER = ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'];
+
+const memberRow = (m: Member): readonly string[] => [
+  hexId(m.ID),
+  m.name === '' ? 'unstarted' : 'started',
+  m.name,
+  m.peerURLs.join(','),
+  m.clientURLs.join(','),
+  String(m.isLearner),
+];
+
+function* list(ctx: ScriptContext): Script {
+  const consistency = isFrom(ctx.start.profile, '3.6') ? flagString(ctx, 'consistency') : 'l';
+  // etcdctl names get's flag here, and its default.
+  if (consistency !== 'l' && consistency !== 's') fail(Exit.BadFeature, 'unknown consistency flag "l"');
+  yield* connect(ctx);
+  const linearizable = ctx.start.profile !== '3.4.23' && consistency === 'l';
+  const r = yield* must(ClusterService.MemberList, MemberListRequest.create({ linearizable }));
+  const format = outputFormat(ctx);
+  if (format === 'simple') for (const m of r.members) ctx.stdout(`${memberRow(m).join(', ')}\n`);
+  else if (format === 'table') ctx.stdout(table(HEADER, r.members.map(memberRow)));
+  else if (format === 'json' && flagBool(ctx, 'hex') && ctx.start.profile !== '3.4.23') printJson(ctx, hexMembersJson(ctx, r));
+  else if (format === 'json') printMessage(ctx, 'etcdserverpb.MemberListResponse', r);
+  else if (format === 'fields') {
+    printHeader(ctx, r.header);
+    for (const m of r.members) {
+      idField(ctx, 'ID', m.ID);
+      field(ctx, 'Name', goQuote(m.name));
+      for (const u of m.peerURLs) field(ctx, 'PeerURL', goQuote(u));
+      for (const u of m.clientURLs) field(ctx, 'ClientURL', goQuote(u));
+      field(ctx, 'IsLearner', m.isLearner);
+      ctx.stdout('\n');
+    }
+  } else printRest(ctx, format, 'etcdserverpb.MemberListResponse', r);
+  return exit();
+}
+
+/**
+ * With --hex, `member list` writes ids in hexadecimal text, and of a member only these fields, also empty ones. 3.5
+ * spells the last in its own way.
+ */
+function hexMembersJson(ctx: ScriptContext, { header, members }: MemberListResponse): Json {
+  const urls = isFrom(ctx.start.profile, '3.6') ? 'clientURLs' : 'clientURLS';
+  const orNull = (list: readonly string[]): Json => (list.length === 0 ? null : list);
+  return jsonObject(
+    [
+      'header',
+      jsonObject(
+        ['cluster_id', hexId(header?.clusterId ?? 0n)],
+        ['member_id', hexId(header?.memberId ?? 0n)],
+        ['raft_term', header?.raftTerm ?? 0n],
+      ),
+    ],
+    [
+      'members',
+      members.map((m) => jsonObject(['ID', hexId(m.ID)], ['name', m.name], ['peerURLs', orNull(m.peerURLs)], [urls, orNull(m.clientURLs)])),
+    ],
+  );
+}
+
+const printChange = (ctx: ScriptContext, type: string, message: object, simple: string): void => {
+  const format = outputFormat(ctx);
+  if (format === 'simple') ctx.stdout(simple);
+  else if (format === 'json' || format === 'fields') printMessage(ctx, type, message);
+  else printRest(ctx, format, type, message);
+};
+
+/** Refuses what etcd's URL list refuses. */
+function checkUrls(urls: readonly string[]): readonly string[] {
+  const problem = urlProblem(urls);
+  return problem === undefined ? urls.toSorted() : fail(Exit.Error, problem);
+}
+
+function memberId(ctx: ScriptContext): bigint {
+  const [text] = ctx.args;
+  if (text === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, 'member ID is not provided');
+  const id = parseGoInt(text, 16, 'uint64');
+  return id.type === 'ok' ? id.value : fail(Exit.BadArgs, `bad member ID arg (${id.message}), expecting ID in Hex`);
+}
+
+const padId = (id: bigint): string => id.toString(16).padStart(16, ' ');
+
+function* add(ctx: ScriptContext): Script {
+  const [name] = ctx.args;
+  if (name === undefined) return fail(Exit.BadArgs, 'member name not provided');
+  if (ctx.args.length > 1) {
+    const hint = ctx.args.length === 2 && /^https?:\/\//.test(ctx.args[1] ?? '') ? `, did you mean --peer-urls=${ctx.args[1] ?? ''}` : '';
+    return fail(Exit.BadArgs, `too many arguments${hint}`);
+  }
+  const urls = flagList(ctx, 'peer-urls');
+  if (urls.length === 0) return fail(Exit.BadArgs, 'member peer urls not provided');
+  const peerURLs = checkUrls(urls);
+  yield* connect(ctx);
+  const r = yield* must(ClusterService.MemberAdd, MemberAddRequest.create({ peerURLs, isLearner: flagBool(ctx, 'learner') }));
+  const added = r.member?.ID ?? 0n;
+  const format = outputFormat(ctx);
+  if (format !== 'simple') {
+    printChange(ctx, 'etcdserverpb.MemberAddResponse', r, '');
+    return exit();
+  }
+  const how = flagBool(ctx, 'learner') && isFrom(ctx.start.profile, '3.6') ? 'added as learner' : 'added';
+  ctx.stdout(`Member ${padId(added)} ${how} to cluster ${padId(r.header?.clusterId ?? 0n)}\n`);
+  const cluster = r.members.flatMap((m) => m.peerURLs.map((u) => `${m.ID === added ? name : m.name}=${u}`));
+  ctx.stdout(
+    `\nETCD_NAME="${name}"\nETCD_INITIAL_CLUSTER="${cluster.join(',')}"\nETCD_INITIAL_ADVERTISE_PEER_URLS="${r.member?.peerURLs.join(',') ?? ''}"\nETCD_INITIAL_CLUSTER_STATE="existing"\n`,
+  );
+  return exit();
+}
+
+function* remove(ctx: ScriptContext): Script {
+  const ID = memberId(ctx);
+  yield* connect(ctx);
+  const r = yield* must(ClusterService.MemberRemove, MemberRemoveRequest.create({ ID }));
+  printChange(
+    ctx,
+    'etcdserverpb.MemberRemoveResponse',
+    r,
+    `Member ${padId(ID)} removed from cluster ${padId(r.header?.clusterId ?? 0n)}\n`,
+  );
+  return exit();
+}
+
+function* update(ctx: ScriptContext): Script {
+  const ID = memberId(ctx);
+  const urls = flagList(ctx, 'peer-urls');
+  if (urls.length === 0) return fail(Exit.BadArgs, 'member peer urls not provided');
+  yield* connect(ctx);
+  checkUrls(urls);
+  const r = yield* must(ClusterService.MemberUpdate, MemberUpdateRequest.create({ ID, peerURLs: urls }));
+  printChange(ctx, 'etcdserverpb.MemberUpdateResponse', r, `Member ${padId(ID)} updated in cluster ${padId(r.header?.clusterId ?? 0n)}\n`);
+  return exit();
+}
+
+function* promote(ctx: ScriptContext): Script {
+  const ID = memberId(ctx);
+  yield* connect(ctx);
+  const r = yield* must(ClusterService.MemberPromote, MemberPromoteRequest.create({ ID }));
+  printChange(
+    ctx,
+    'etcdserverpb.MemberPromoteResponse',
+    r,
+    `Member ${padId(ID)} promoted in cluster ${padId(r.header?.clusterId ?? 0n)}\n`,
+  );
+  return exit();
+}
+
+function* moveLeader(ctx: ScriptContext): Script {
+  const [text] = ctx.args;
+  if (text === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, 'move-leader command needs 1 argument');
+  const target = parseGoInt(text, 16, 'uint64');
+  if (target.type === 'error') return fail(Exit.BadArgs, target.message);
+  yield* connect(ctx);
+  for (const endpoint of ctx.endpoints) {
+    yield* loginAgain(ctx, endpoint);
+    yield* loginAgain(ctx, endpoint);
+    const status = yield* must(MaintenanceService.Status, StatusRequest.create(), endpoint);
+    const leader = status.header?.memberId ?? 0n;
+    if (leader !== status.leader) continue;
+    const r = yield* must(MaintenanceService.MoveLeader, MoveLeaderRequest.create({ targetID: target.value }), endpoint);
+    const format = outputFormat(ctx);
+    if (format === 'simple') ctx.stdout(`Leadership transferred from ${hexId(leader)} to ${hexId(target.value)}\n`);
+    else if (format === 'json') printMessage(ctx, 'etcdserverpb.MoveLeaderResponse', r);
+    else printRest(ctx, format, 'etcdserverpb.MoveLeaderResponse', r);
+    return exit();
+  }
+  return fail(Exit.BadArgs, `no leader endpoint given at [${ctx.endpoints.join(' ')}]`);
+}
+
+const PEER_URLS = { name: 'peer-urls', type: 'strings', fallback: '', usage: 'comma-separated peer URLs of the member' } as const;
+
+const CONSISTENCY: FlagSpec = { name: 'consistency', type: 'string', fallback: 'l', usage: 'l (linearizable) or s (serializable)' };
+
+export const memberCommand = (profile: string): Command => ({
+  name: 'member',
+  use: '<subcommand>',
+  short: 'Shows and changes who belongs to the cluster',
+  flags: [],
+  children: [
+    {
+      name: 'add',
+      use: '<memberName> [options]',
+      short: 'Adds a member',
+      flags: [PEER_URLS, { name: 'learner', type: 'bool', fallback: 'false', usage: 'add it as a learner' }],
+      run: add,
+    },
+    { name: 'list', use: '', short: 'Lists the members', flags: isFrom(profile, '3.6') ? [CONSISTENCY] : [], run: list },
+    { name: 'promote', use: '<memberID>', short: 'Makes a learner a voter', flags: [], run: promote },
+    { name: 'remove', use: '<memberID>', short: 'Removes a member', flags: [], run: remove },
+    { name: 'update', use: '<memberID> [options]', short: 'Changes the peer URLs of a member', flags: [PEER_URLS], run: update },
+  ],
+});
+
+export const moveLeaderCommand: Command = {
+  name: 'move-leader',
+  use: '<transferee-member-id>',
+  short: 'Hands the leadership to another member',
+  flags: [],
+  run: moveLeader,
+};

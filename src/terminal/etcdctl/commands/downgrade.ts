@@ -1,0 +1,64 @@
+/** etcdctl downgrade …, from 3.6 on: the way back to the version before. */
+
+import { DowngradeRequest, DowngradeRequest_DowngradeAction, type DowngradeResponse } from '#etcd/api/gen/rpc.ts';
+import { MaintenanceService } from '#etcd/api/rpc.ts';
+import type { Command } from '#terminal/etcdctl/command.ts';
+import { connect } from '#terminal/etcdctl/connection/connect.ts';
+import { notSupported, outputFormat, printMessage, printRest } from '#terminal/etcdctl/output/display.ts';
+import { exit, Exit, fail, must, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+
+const TYPE = 'etcdserverpb.DowngradeResponse';
+
+function print(ctx: ScriptContext, response: DowngradeResponse, what: string): void {
+  const format = outputFormat(ctx);
+  if (format === 'simple') ctx.stdout(`Downgrade ${what} success, cluster version ${response.version}\n`);
+  else if (format === 'json') printMessage(ctx, TYPE, response);
+  else if (format === 'protobuf') printRest(ctx, format, TYPE, response);
+  else notSupported(format);
+}
+
+function target({ args }: ScriptContext): string {
+  const [version] = args;
+  if (version === undefined) return fail(Exit.BadArgs, 'TARGET_VERSION not provided');
+  if (args.length > 1) return fail(Exit.BadArgs, 'too many arguments');
+  return version === '' ? fail(Exit.BadArgs, 'target version not provided') : version;
+}
+
+const withTarget = (action: DowngradeRequest_DowngradeAction, what: string) =>
+  function* run(ctx: ScriptContext): Script {
+    const version = target(ctx);
+    yield* connect(ctx);
+    print(ctx, yield* must(MaintenanceService.Downgrade, DowngradeRequest.create({ action, version })), what);
+    return exit();
+  };
+
+function* cancel(ctx: ScriptContext): Script {
+  yield* connect(ctx);
+  const request = DowngradeRequest.create({ action: DowngradeRequest_DowngradeAction.CANCEL });
+  print(ctx, yield* must(MaintenanceService.Downgrade, request), 'cancel');
+  return exit();
+}
+
+export const downgradeCommand: Command = {
+  name: 'downgrade',
+  use: '<subcommand>',
+  short: 'Takes the cluster back to the version before',
+  flags: [],
+  children: [
+    { name: 'cancel', use: '', short: 'Ends a downgrade', flags: [], run: cancel },
+    {
+      name: 'enable',
+      use: '<TARGET_VERSION>',
+      short: 'Begins one: members of the older version may then join',
+      flags: [],
+      run: withTarget(DowngradeRequest_DowngradeAction.ENABLE, 'enable'),
+    },
+    {
+      name: 'validate',
+      use: '<TARGET_VERSION>',
+      short: 'Says whether one could begin',
+      flags: [],
+      run: withTarget(DowngradeRequest_DowngradeAction.VALIDATE, 'validate'),
+    },
+  ],
+};

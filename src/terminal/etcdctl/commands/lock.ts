@@ -1,0 +1,182 @@
+/** etcdctl lock and elect. */
+
+import { bytesOfText, textOfBytes, type Bytes } from '#base/bytes.ts';
+import type { Plain } from '#base/plain.ts';
+import { RangeRequest, WatchCreateRequest, WatchRequest, type RangeResponse } from '#etcd/api/gen/rpc.ts';
+import { KVService, WatchService } from '#etcd/api/rpc.ts';
+import { childError } from '#terminal/etcdctl/connection/child-end.ts';
+import type { Command } from '#terminal/etcdctl/command.ts';
+import { loginAgain } from '#terminal/etcdctl/connection/connect.ts';
+import { printRange } from '#terminal/etcdctl/output/kv-print.ts';
+import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
+import {
+  become,
+  exit,
+  Exit,
+  fail,
+  flagBool,
+  flagInt,
+  must,
+  type Outcome,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
+import {
+  claimOf,
+  dropClaim,
+  firstUnder,
+  isOldest,
+  makeClaim,
+  mustLookAgain,
+  onSessionEvent,
+  openSession,
+  sessionExpired,
+  WATCH_STREAM,
+  type Claim,
+} from '#terminal/etcdctl/connection/session.ts';
+
+/** Seconds of an election's session. */
+const ELECT_TTL = 60n;
+const CHILD = 1;
+
+function* lock(ctx: ScriptContext): Script {
+  const [name] = ctx.args;
+  if (name === undefined) return fail(Exit.BadArgs, 'lock takes a lock name argument and an optional command to execute');
+  // A lock that is held for a short command is given back before its session has logged in.
+  const lease = yield* openSession(ctx, flagInt(ctx, 'ttl'), ctx.args.length > 1);
+  return become('lock wait', yield* makeClaim(name, lease, new Uint8Array(0)));
+}
+
+function* elect(ctx: ScriptContext): Script {
+  const [name, proposal] = ctx.args;
+  if (name === undefined || ctx.args.length > 2)
+    return fail(Exit.BadArgs, 'elect takes one election name argument and an optional proposal argument');
+  const listen = flagBool(ctx, 'listen');
+  if (proposal === undefined && !listen) fail(Exit.BadArgs, 'no proposal argument but -l not set');
+  if (proposal !== undefined && listen) fail(Exit.BadArgs, 'proposal given but -l is set');
+  const lease = yield* openSession(ctx, ELECT_TTL);
+  if (listen) {
+    yield* loginAgain(ctx); // for the stream of the watch
+    return become('elect observe', { prefix: bytesOfText(`${name}/`), seen: 0n, watching: false, lease } satisfies Observation);
+  }
+  return become('lock wait', yield* makeClaim(name, lease, bytesOfText(proposal ?? '')));
+}
+
+/** Looks whether it is our turn. */
+function* wait(ctx: ScriptContext, data: Plain): Script {
+  const claim = claimOf(data);
+  return become((yield* isOldest(ctx, claim)) ? 'lock acquired' : 'lock queue', claim);
+}
+
+/** Waits for the claim before ours to go. */
+function* queue(ctx: ScriptContext, data: Plain): Script {
+  const claim = claimOf(data);
+  const event = yield { type: 'next', lines: false };
+  if (event.type === 'signal') {
+    yield* dropClaim(claim);
+    return fail(Exit.Error, 'context canceled');
+  }
+  if (onSessionEvent(ctx, claim.lease, event)) return sessionExpired('');
+  if (!mustLookAgain(event)) return become('lock queue', claim);
+  ctx.close(WATCH_STREAM);
+  return become('lock wait', claim);
+}
+
+function* acquired(ctx: ScriptContext, data: Plain): Script {
+  const claim = claimOf(data);
+  const r: RangeResponse = yield* must(KVService.Range, RangeRequest.create({ key: claim.key }));
+  // Who stands for election does not notice yet that the proposal is gone.
+  if (r.kvs.length === 0 && !('listen' in ctx.flags)) fail(Exit.Error, 'lock lost on init');
+  const [, ...command] = ctx.args;
+  if (command.length > 0 && !('listen' in ctx.flags)) {
+    ctx.spawn(CHILD, command, {
+      ...ctx.start.env,
+      ETCD_LOCK_KEY: textOfBytes(claim.key),
+      ETCD_LOCK_REV: String(r.header?.revision ?? 0n),
+    });
+    return become('lock run', { claim, signalled: false });
+  }
+  printRange(ctx, r);
+  return become('lock hold', claim);
+}
+
+/**
+ * Waits for the command that runs under the lock; the session goes on meanwhile. A Ctrl-C reaches the command too, and
+ * it is waited for.
+ */
+function* runUnderLock(ctx: ScriptContext, data: Plain): Script {
+  const { claim, signalled } = data as { readonly claim: Claim; readonly signalled: boolean }; // only `acquired` and this phase enter it
+  const event = yield { type: 'next', lines: false };
+  if (event.type !== 'child' || event.event.type === 'output') {
+    onSessionEvent(ctx, claim.lease, event);
+    return become('lock run', { claim, signalled: signalled || event.type === 'signal' });
+  }
+  yield* dropClaim(claim);
+  const error = childError(ctx.args[1] ?? '', event.event, signalled);
+  if (error === undefined) return exit();
+  // Since 3.5 the command's exit code is that of `lock`.
+  const passedOn = ctx.start.profile !== '3.4.23' && event.event.type === 'exit' && !signalled;
+  return fail(passedOn && event.event.type === 'exit' ? event.event.code : Exit.Error, error);
+}
+
+/** Holds until a signal. */
+function* hold(ctx: ScriptContext, data: Plain): Script {
+  const claim = claimOf(data);
+  const event = yield { type: 'next', lines: false };
+  if (event.type === 'signal') {
+    yield* dropClaim(claim);
+    return exit();
+  }
+  if (onSessionEvent(ctx, claim.lease, event)) return sessionExpired('listen' in ctx.flags ? 'elect: ' : '');
+  return become('lock hold', claim);
+}
+
+/** `lease`: who only listens has a session too. */
+type Observation = { readonly prefix: Bytes; readonly seen: bigint; readonly watching: boolean; readonly lease?: bigint };
+
+/** Prints the leader when it changes: the oldest key under the name, looked up again after each change below it. */
+function* observe(ctx: ScriptContext, data: Plain): Script {
+  const o = data as Observation; // only elect and this phase enter it
+  const r: RangeResponse = yield* must(KVService.Range, firstUnder(o.prefix));
+  const [leader] = r.kvs;
+  const again = (seen: bigint): Outcome => become('elect events', { ...o, seen, watching: true });
+  if (!o.watching) {
+    const value = WatchCreateRequest.create({
+      key: o.prefix,
+      rangeEnd: prefixEnd(o.prefix),
+      startRevision: (r.header?.revision ?? 0n) + 1n,
+    });
+    ctx.open(WATCH_STREAM, WatchService.Watch.path, WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish());
+  }
+  if (leader === undefined || leader.modRevision === o.seen) return again(o.seen);
+  printRange(ctx, r);
+  return again(leader.modRevision);
+}
+
+function* observeEvents(ctx: ScriptContext, data: Plain): Script {
+  const o = data as Observation; // as above
+  const event = yield { type: 'next', lines: false };
+  if (event.type === 'signal') return exit();
+  if (o.lease !== undefined) onSessionEvent(ctx, o.lease, event);
+  if (event.type === 'timer' || !('stream' in event) || event.stream !== WATCH_STREAM) return become('elect events', o);
+  return become('elect observe', event.type === 'stream-end' ? { ...o, watching: false } : o);
+}
+
+export const lockCommands: readonly Command[] = [
+  {
+    name: 'lock',
+    use: '<lockname> [exec-command arg1 arg2 ...]',
+    short: 'Holds a named lock',
+    flags: [{ name: 'ttl', type: 'int', fallback: '10', usage: 'seconds that the lock outlives its holder' }],
+    run: lock,
+    phases: { 'lock wait': wait, 'lock queue': queue, 'lock acquired': acquired, 'lock run': runUnderLock, 'lock hold': hold },
+  },
+  {
+    name: 'elect',
+    use: '<election-name> [proposal]',
+    short: 'Takes part in an election, or observes it',
+    flags: [{ name: 'listen', shorthand: 'l', type: 'bool', fallback: 'false', usage: 'observe' }],
+    run: elect,
+    phases: { 'elect observe': observe, 'elect events': observeEvents },
+  },
+];

@@ -1,0 +1,94 @@
+/** etcdctl alarm … and defrag. */
+
+import { isFrom } from '#base/profile.ts';
+import { AlarmRequest, AlarmRequest_AlarmAction, AlarmType, DefragmentRequest, type AlarmResponse } from '#etcd/api/gen/rpc.ts';
+import { MaintenanceService } from '#etcd/api/rpc.ts';
+import { formatDuration } from '#base/text/go-duration.ts';
+import type { Command } from '#terminal/etcdctl/command.ts';
+import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
+import { DATA_DIR, defragDirectory } from '#terminal/etcdctl/defrag-directory.ts';
+import { field, outputFormat, printHeader, printMessage, printRest, idField } from '#terminal/etcdctl/output/display.ts';
+import { CLUSTER, targets } from '#terminal/etcdctl/commands/endpoint.ts';
+import { call, errorText, exit, Exit, fail, flagString, must, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+
+const ALARM_NAMES: ReadonlyMap<number, string> = new Map(Object.entries(AlarmType).map(([name, value]) => [value, name]));
+
+function printAlarms(ctx: ScriptContext, r: AlarmResponse): void {
+  const format = outputFormat(ctx);
+  if (format === 'json') printMessage(ctx, 'etcdserverpb.AlarmResponse', r);
+  else if (format === 'simple')
+    for (const a of r.alarms)
+      ctx.stdout(`${a.memberID === 0n ? '' : `memberID:${a.memberID} `}alarm:${ALARM_NAMES.get(a.alarm) ?? a.alarm} \n`);
+  else if (format === 'fields') {
+    printHeader(ctx, r.header);
+    for (const a of r.alarms) {
+      idField(ctx, 'MemberID', a.memberID);
+      field(ctx, 'AlarmType', ALARM_NAMES.get(a.alarm) ?? '');
+      ctx.stdout('\n');
+    }
+  } else printRest(ctx, format, 'etcdserverpb.AlarmResponse', r);
+}
+
+function* alarmList(ctx: ScriptContext): Script {
+  if (ctx.args.length > 0) fail(Exit.BadArgs, 'alarm list command accepts no arguments');
+  yield* connect(ctx);
+  printAlarms(
+    ctx,
+    yield* must(MaintenanceService.Alarm, AlarmRequest.create({ action: AlarmRequest_AlarmAction.GET, alarm: AlarmType.NONE })),
+  );
+  return exit();
+}
+
+function* alarmDisarm(ctx: ScriptContext): Script {
+  if (ctx.args.length > 0) fail(Exit.BadArgs, 'alarm disarm command accepts no arguments');
+  yield* connect(ctx);
+  const raised = yield* must(MaintenanceService.Alarm, AlarmRequest.create());
+  const lifted: AlarmResponse['alarms'][number][] = [];
+  for (const alarm of raised.alarms) {
+    const { alarms } = yield* must(
+      MaintenanceService.Alarm,
+      AlarmRequest.create({ action: AlarmRequest_AlarmAction.DEACTIVATE, memberID: alarm.memberID, alarm: alarm.alarm }),
+    );
+    lifted.push(...alarms);
+  }
+  // The client gathers the answers, and keeps the header of none.
+  printAlarms(ctx, { header: undefined, alarms: lifted });
+  return exit();
+}
+
+function* defrag(ctx: ScriptContext): Script {
+  if (flagString(ctx, 'data-dir') !== '') return yield* defragDirectory(ctx);
+  yield* connect(ctx);
+  let failures = 0;
+  for (const endpoint of yield* targets(ctx)) {
+    yield* loginAgain(ctx, endpoint);
+    const result = yield* call(MaintenanceService.Defragment, DefragmentRequest.create(), endpoint);
+    const took = isFrom(ctx.start.profile, '3.6') ? `. took ${formatDuration(result.tookMicros * 1000)}` : '';
+    if (result.ok) ctx.stdout(`Finished defragmenting etcd member[${endpoint}]${took}\n`);
+    else {
+      failures++;
+      ctx.stderr(`Failed to defragment etcd member[${endpoint}]${took === '' ? '' : `${took}.`} (${errorText(result.error)})\n`);
+    }
+  }
+  return exit(failures > 0 ? Exit.Error : Exit.Success);
+}
+
+export const alarmCommand: Command = {
+  name: 'alarm',
+  use: '<subcommand>',
+  short: 'Shows and lifts alarms',
+  flags: [],
+  children: [
+    { name: 'disarm', use: '', short: 'Lifts all alarms', flags: [], run: alarmDisarm },
+    { name: 'list', use: '', short: 'Lists the alarms', flags: [], run: alarmList },
+  ],
+};
+
+/** @param newest whether it is 3.6, where etcdutl has what needs no member */
+export const defragCommand = (newest: boolean): Command => ({
+  name: 'defrag',
+  use: '',
+  short: 'Gives unused space of the backend file back',
+  flags: newest ? [CLUSTER] : [CLUSTER, DATA_DIR],
+  run: defrag,
+});

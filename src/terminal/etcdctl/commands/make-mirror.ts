@@ -1,0 +1,241 @@
+/**
+ * `etcdctl make-mirror`: copies the keys of one cluster to another, then what changes of them, until it is stopped.
+ * Neither side has a deadline: who does not answer is waited for.
+ */
+
+import {
+  AuthenticateRequest,
+  PutRequest,
+  RangeRequest,
+  TxnRequest,
+  WatchCreateRequest,
+  WatchRequest,
+  WatchResponse,
+  type RangeResponse,
+  type RequestOp,
+} from '#etcd/api/gen/rpc.ts';
+import { ERRORS } from '#etcd/api/errors.ts';
+import { AuthService, KVService, WatchService, type Method } from '#etcd/api/rpc.ts';
+import { connect } from '#terminal/etcdctl/connection/connect.ts';
+import type { Command } from '#terminal/etcdctl/command.ts';
+import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
+import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
+import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
+import type { LoginContext } from '#terminal/etcdctl/connection/run-state.ts';
+import { readOffer } from '#terminal/etcdctl/connection/secure.ts';
+import {
+  become,
+  decodeAnswer,
+  errorText,
+  exit,
+  Exit,
+  fail,
+  flagBool,
+  flagInt,
+  flagString,
+  type Answer,
+  type Ask,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
+import { bytesOfText, concatBytes, type Bytes } from '#base/bytes.ts';
+import type { Plain } from '#base/plain.ts';
+import { isFrom } from '#base/profile.ts';
+
+const COUNT_TIMER = 1;
+const COUNT_MICROS = 30_000_000;
+const REOPEN_TIMER = 2;
+const REOPEN_MICROS = 500_000;
+const STREAM = 1;
+/** Keys of one read. */
+const BATCH = 1000n;
+const FROM_FIRST = new Uint8Array(1);
+
+type KeyValue = RangeResponse['kvs'][number];
+type Event = WatchResponse['events'][number];
+
+/** What of the source was copied; plain data. */
+type Mirror = {
+  readonly total: number;
+  /** Changes up to this one are in the copy. */
+  readonly revision: bigint;
+};
+/** Keys that were read and are to be copied, from `at` on, and where the next read begins. */
+type Copying = Mirror & { readonly kvs: readonly KeyValue[]; readonly at: number; readonly next: Bytes; readonly more: boolean };
+
+const prefixOf = (ctx: ScriptContext): Bytes => bytesOfText(flagString(ctx, 'prefix'));
+
+/** A key as it is called at the destination. */
+function renamed(ctx: ScriptContext, key: Bytes): Bytes {
+  const to = flagString(ctx, 'dest-prefix');
+  if (to === '' && !flagBool(ctx, 'no-dest-prefix')) return key;
+  return concatBytes([bytesOfText(to), key.subarray(prefixOf(ctx).length)]);
+}
+
+/** A call that is waited for as long as it takes; the count is printed meanwhile. */
+function* patient<Request, Response>(
+  ctx: ScriptContext,
+  { total }: Pick<Mirror, 'total'>,
+  method: Method<Request, Response>,
+  request: Request,
+  side: 'source' | 'destination' = 'source',
+): Generator<Ask, Response, Answer> {
+  ctx.call(1, method.path, method.request.encode(request).finish(), { side, patient: true });
+  for (;;) {
+    const answer = yield { type: 'called', lane: 1 };
+    if (answer.type === 'timer') printCount(ctx, total);
+    if (answer.type !== 'called') continue;
+    const result = decodeAnswer(method, answer.answer);
+    return result.ok ? result.value : fail(Exit.Error, errorText(result.error));
+  }
+}
+
+function printCount(ctx: ScriptContext, total: number): void {
+  ctx.stdout(`${total}\n`);
+  ctx.timer(COUNT_TIMER, COUNT_MICROS);
+}
+
+/** The user of the other cluster. */
+function* login(ctx: LoginContext): Generator<Ask, string, Answer> {
+  const user = flagString(ctx, 'dest-user');
+  if (user === '') return '';
+  const given = flagString(ctx, 'dest-password');
+  const [name = '', secret] = given === '' ? user.split(/:(.*)/s) : [user, given];
+  const password = secret ?? (yield* readHidden(ctx, 'Destination Password: '));
+  const request = AuthenticateRequest.encode(AuthenticateRequest.create({ name, password })).finish();
+  ctx.call(1, AuthService.Authenticate.path, request, { side: 'destination' });
+  const answer = yield { type: 'called', lane: 1 };
+  if (answer.type !== 'called') return fail(Exit.Error, `internal: ${answer.type} instead of the end of a call`);
+  const result = decodeAnswer(AuthService.Authenticate, answer.answer);
+  if (result.ok) return result.value.token;
+  return result.error.message === ERRORS.AuthNotEnabled.message ? '' : fail(Exit.BadConnection, errorText(result.error));
+}
+
+function* makeMirror(ctx: ScriptContext): Script {
+  const [destination = ''] = ctx.args;
+  if (ctx.args.length !== 1) fail(Exit.BadArgs, 'make-mirror takes one destination argument');
+  if (!isLogin(ctx)) return fail(Exit.Error, 'internal: no context for two clusters');
+  const names = { cacert: 'dest-cacert', cert: 'dest-cert', key: 'dest-key', insecure: 'dest-insecure-transport' };
+  const offer = yield* readOffer(ctx, names);
+  ctx.setDestination({ endpoint: destination, token: '', offer });
+  ctx.setDestination({ endpoint: destination, token: yield* login(ctx), offer });
+  yield* connect(ctx);
+  if (flagBool(ctx, 'no-dest-prefix') && flagString(ctx, 'dest-prefix') !== '')
+    fail(Exit.BadArgs, '`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one');
+  ctx.timer(COUNT_TIMER, COUNT_MICROS);
+  const from = flagInt(ctx, 'rev');
+  if (from > 0n) {
+    watchFrom(ctx, { total: 0, revision: from - 1n });
+    return become('make-mirror follow', { total: 0, revision: from - 1n } satisfies Mirror);
+  }
+  const { header } = yield* patient(ctx, { total: 0 }, KVService.Range, RangeRequest.create({ key: bytesOfText('foo') }));
+  const first = prefixOf(ctx).length === 0 ? FROM_FIRST : prefixOf(ctx);
+  return become('make-mirror copy', {
+    total: 0,
+    revision: header?.revision ?? 0n,
+    kvs: [],
+    at: 0,
+    next: first,
+    more: true,
+  } satisfies Copying);
+}
+
+const isLogin = (ctx: ScriptContext): ctx is LoginContext => 'setDestination' in ctx;
+
+/** One key, or the next read. */
+function* copy(ctx: ScriptContext, plain: Plain): Script {
+  const data = plain as unknown as Copying; // only this file enters the phase
+  const { kvs, at, next: key, revision, more, total } = data;
+  const kv = kvs[at];
+  if (kv !== undefined) {
+    yield* patient(ctx, data, KVService.Put, PutRequest.create({ key: renamed(ctx, kv.key), value: kv.value }), 'destination');
+    return become('make-mirror copy', { ...data, at: at + 1, total: total + 1 } as unknown as Plain); // messages are plain
+  }
+  if (!more) {
+    const mirror: Mirror = { total, revision };
+    watchFrom(ctx, mirror);
+    return become('make-mirror follow', mirror);
+  }
+  const prefix = prefixOf(ctx);
+  const rangeEnd = prefix.length === 0 ? FROM_FIRST : prefixEnd(prefix);
+  const answer = yield* patient(ctx, data, KVService.Range, RangeRequest.create({ key, rangeEnd, limit: BATCH, revision }));
+  const next = concatBytes([answer.kvs.at(-1)?.key ?? key, FROM_FIRST]);
+  return become('make-mirror copy', { total, revision, kvs: answer.kvs, at: 0, next, more: answer.more } as unknown as Plain); // messages are plain
+}
+
+function watchFrom(ctx: ScriptContext, { revision }: Mirror): void {
+  const prefix = prefixOf(ctx);
+  const value = WatchCreateRequest.create({
+    key: prefix.length === 0 ? FROM_FIRST : prefix,
+    rangeEnd: prefix.length === 0 ? FROM_FIRST : prefixEnd(prefix),
+    startRevision: revision + 1n,
+  });
+  ctx.open(STREAM, WatchService.Watch.path, WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish());
+}
+
+function operationOf(ctx: ScriptContext, { type, kv }: Event): RequestOp {
+  const key = renamed(ctx, kv?.key ?? FROM_FIRST);
+  return type === 1
+    ? { request: { type: 'requestDeleteRange', value: { key, rangeEnd: new Uint8Array(0), prevKv: false } } }
+    : { request: { type: 'requestPut', value: PutRequest.create({ key, value: kv?.value ?? new Uint8Array(0) }) } };
+}
+
+/** Waits for changes and makes them at the destination: what was one transaction is one there. */
+function* follow(ctx: ScriptContext, plain: Plain): Script {
+  const data = plain as Mirror; // only this file enters the phase
+  const event = yield { type: 'next', lines: false };
+  if (event.type === 'signal') return exit(event.signal === 'INT' ? 130 : 143);
+  if (event.type === 'timer' && event.timer === COUNT_TIMER) printCount(ctx, data.total);
+  if (event.type === 'timer' && event.timer === REOPEN_TIMER) watchFrom(ctx, data);
+  if (event.type === 'stream-end') ctx.timer(REOPEN_TIMER, REOPEN_MICROS);
+  if (event.type !== 'stream') return become('make-mirror follow', data);
+  const response = WatchResponse.decode(event.body);
+  if (response.compactRevision !== 0n) return fail(Exit.Error, ERRORS.Compacted.message);
+  if (response.canceled) return fail(Exit.Error, '<nil>'); // the stream of changes is over, and that is no error to it
+  let { total, revision } = data;
+  const news = response.events.filter(({ kv }) => (kv?.modRevision ?? 0n) > data.revision);
+  for (const at of new Set(news.map(({ kv }) => kv?.modRevision ?? 0n))) {
+    const success = news.filter(({ kv }) => kv?.modRevision === at).map((one) => operationOf(ctx, one));
+    const most = Number(flagInt(ctx, 'max-txn-ops')) || success.length;
+    for (let i = 0; i < success.length; i += most) {
+      const part = success.slice(i, i + most);
+      total += part.length;
+      yield* patient(ctx, { total }, KVService.Txn, TxnRequest.create({ success: part }), 'destination');
+    }
+    revision = at;
+  }
+  return become('make-mirror follow', { total, revision } satisfies Mirror);
+}
+
+const FLAGS: readonly FlagSpec[] = [
+  { name: 'dest-cacert', type: 'string', fallback: '', usage: 'file of the authorities that the destination is trusted by' },
+  { name: 'dest-cert', type: 'string', fallback: '', usage: 'file of a certificate to show to the destination' },
+  { name: 'dest-insecure-transport', type: 'bool', fallback: 'true', usage: 'no TLS to the destination, unless certificates are given' },
+  { name: 'dest-key', type: 'string', fallback: '', usage: 'file of the key of --dest-cert' },
+  { name: 'dest-prefix', type: 'string', fallback: '', usage: 'what the copies begin with instead' },
+  { name: 'no-dest-prefix', type: 'bool', fallback: 'false', usage: 'copy to the root of the other cluster' },
+  { name: 'prefix', type: 'string', fallback: '', usage: 'copy what begins with this' },
+];
+
+/** From 3.5 on. */
+const LOGIN_FLAGS: readonly FlagSpec[] = [
+  { name: 'dest-password', type: 'string', fallback: '', usage: 'password of --dest-user' },
+  { name: 'dest-user', type: 'string', fallback: '', usage: 'name[:password] to log in with at the destination' },
+];
+
+/** From 3.6 on. */
+const PACE_FLAGS: readonly FlagSpec[] = [
+  { name: 'max-txn-ops', type: 'int', fallback: '128', usage: 'changes in one transaction at the destination' },
+  { name: 'rev', type: 'int64', fallback: '0', usage: 'copy changes from this revision on, and not the keys that are there' },
+];
+
+const byName = (a: FlagSpec, b: FlagSpec): number => (a.name < b.name ? -1 : 1);
+
+export const makeMirrorCommand = (profile: string): Command => ({
+  name: 'make-mirror',
+  use: '[options] <destination>',
+  short: 'Copies keys to another cluster, and keeps the copy up to date',
+  flags: [...FLAGS, ...(isFrom(profile, '3.5') ? LOGIN_FLAGS : []), ...(isFrom(profile, '3.6') ? PACE_FLAGS : [])].toSorted(byName),
+  run: makeMirror,
+  phases: { 'make-mirror copy': copy, 'make-mirror follow': follow },
+});

@@ -1,0 +1,108 @@
+/** etcdctl snapshot …: a member's backend as a file of the machine. */
+
+import type { Plain } from '#base/plain.ts';
+import { isFrom, type Profile } from '#base/profile.ts';
+import { SnapshotRequest, SnapshotResponse } from '#etcd/api/gen/rpc.ts';
+import { MaintenanceService } from '#etcd/api/rpc.ts';
+import type { Command } from '#terminal/etcdctl/command.ts';
+import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
+import { file } from '#terminal/etcdctl/file-ask.ts';
+import { become, errorText, exit, Exit, fail, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import { logsSteps } from '#terminal/etcdctl/connection/client-log.ts';
+import { logFetching, logSaved } from '#terminal/etcdctl/output/snapshot-log.ts';
+import { NEWER_RESTORE_FLAGS, RESTORE_FLAGS, restore, status } from '#terminal/etcdctl/output/snapshot-files.ts';
+
+const STREAM = 1;
+const DIAL_TIMER = 1;
+
+function* save(ctx: ScriptContext): Script {
+  const [path] = ctx.args;
+  if (path === undefined || ctx.args.length !== 1)
+    return fail(Exit.BadArgs, `snapshot save expects one argument${isFrom(ctx.start.profile, '3.6') ? ' <filename>' : ''}`);
+  yield* connect(ctx, Exit.Interrupted);
+  if (ctx.endpoints.length !== 1)
+    fail(Exit.Interrupted, `snapshot must be requested to one selected node, not multiple [${ctx.endpoints.join(' ')}]`);
+  const part = `${path}.part`;
+  const made = yield* file({ type: 'write', path: part, data: new Uint8Array(0), append: false });
+  if (made.type === 'error') fail(Exit.Interrupted, `could not open ${part} (open ${part}: ${made.message})`);
+  yield* loginAgain(ctx);
+  logFetching(ctx, part);
+  ctx.open(STREAM, MaintenanceService.Snapshot.path, SnapshotRequest.encode(SnapshotRequest.create()).finish());
+  // The real one has no limit once it is connected; whether it is cannot be seen here before the first piece.
+  ctx.timer(DIAL_TIMER, ctx.timeoutMicros);
+  return become('snapshot save pieces', null);
+}
+
+/** Gives up: the part is taken away. */
+function* abandon(path: string, message: string): Script {
+  yield* file({ type: 'remove', path: `${path}.part`, recursive: false });
+  return fail(Exit.Interrupted, message);
+}
+
+/** Takes one piece to the file, or the end of them. @param told the version that the last piece had */
+function* savePieces(ctx: ScriptContext, told: Plain): Script {
+  const path = ctx.args[0] ?? '';
+  const part = `${path}.part`;
+  const event = yield { type: 'next', lines: false };
+  if (event.type === 'signal') {
+    yield* file({ type: 'remove', path: part, recursive: false });
+    return exit(event.signal === 'INT' ? 130 : 143);
+  }
+  if (event.type === 'timer') return yield* abandon(path, 'context deadline exceeded');
+  if (event.type === 'stream') {
+    ctx.cancelTimer(DIAL_TIMER);
+    const { blob, version } = SnapshotResponse.decode(event.body);
+    const written = yield* file({ type: 'write', path: part, data: blob, append: true });
+    if (written.type === 'error') return yield* abandon(path, `write ${part}: ${written.message}`);
+    return become('snapshot save pieces', version === '' ? null : version);
+  }
+  if (event.type !== 'stream-end') return become('snapshot save pieces', told);
+  if (event.error !== undefined) return yield* abandon(path, errorText(event.error));
+  const renamed = yield* file({ type: 'rename', path: part, to: path });
+  if (renamed.type === 'error')
+    return yield* abandon(path, `could not rename ${part} to ${path} (rename ${part} ${path}: ${renamed.message})`);
+  if (logsSteps(ctx.start)) {
+    const saved = yield* file({ type: 'list', path });
+    logSaved(ctx, path, saved.type === 'names' ? (saved.entries[0]?.bytes ?? 0) : 0, typeof told === 'string' ? told : '');
+  }
+  ctx.stdout(`Snapshot saved at ${path}\n`);
+  if (typeof told === 'string' && isFrom(ctx.start.profile, '3.6')) ctx.stdout(`Server version ${told}\n`);
+  return exit();
+}
+
+/** Since 3.5 the commands that need no member have moved. */
+const moved = (name: string, run: (ctx: ScriptContext) => Script) =>
+  function* tell(ctx: ScriptContext): Script {
+    ctx.stderr(`Deprecated: Use \`etcdutl snapshot ${name}\` instead.\n\n`);
+    return yield* run(ctx);
+  };
+
+/** The commands that need no member: etcdutl alone has them from 3.6 on. */
+const fileCommands = (newer: boolean): readonly Command[] => [
+  {
+    name: 'restore',
+    use: '<filename> [options]',
+    short: 'Restores a data directory from a snapshot',
+    flags: newer ? [...RESTORE_FLAGS, ...NEWER_RESTORE_FLAGS] : RESTORE_FLAGS,
+    run: newer ? moved('restore', restore) : restore,
+  },
+  { name: 'status', use: '<filename>', short: 'Describes a snapshot file', flags: [], run: newer ? moved('status', status) : status },
+];
+
+export const snapshotCommand = (profile: Profile): Command => ({
+  name: 'snapshot',
+  use: '<subcommand>',
+  short: 'Saves and looks at snapshots of a member',
+  flags: [],
+  children: [
+    ...(isFrom(profile, '3.6') ? [] : fileCommands(isFrom(profile, '3.5'))),
+    {
+      name: 'save',
+      use: '<filename>',
+      short: 'Stores a snapshot of the backend in a file',
+      flags: [],
+      run: save,
+      phases: { 'snapshot save pieces': savePieces },
+    },
+  ],
+});

@@ -1,0 +1,50 @@
+/** etcdctl txn: comparisons, then two lists of requests, each ended by an empty line of standard input. */
+
+import { textOfBytes } from '#base/bytes.ts';
+import type { TxnRequest, Compare, RequestOp } from '#etcd/api/gen/rpc.ts';
+import { KVService } from '#etcd/api/rpc.ts';
+import type { Command } from '#terminal/etcdctl/command.ts';
+import { connect } from '#terminal/etcdctl/connection/connect.ts';
+import { printTxn } from '#terminal/etcdctl/output/kv-print.ts';
+import { exit, Exit, fail, flagBool, must, type Answer, type Ask, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import { parseCompare, parseOperation } from '#terminal/etcdctl/txn-parse.ts';
+
+/** Lines up to an empty one; a line that the input ends in is not taken. */
+function* section<T>(
+  ctx: ScriptContext,
+  prompt: string,
+  parse: (ctx: ScriptContext, line: string) => Generator<Ask, T, Answer>,
+): Generator<Ask, readonly T[], Answer> {
+  if (flagBool(ctx, 'interactive')) ctx.stdout(`${prompt}:\n`);
+  const items: T[] = [];
+  for (;;) {
+    const line = yield { type: 'line' };
+    if (line.type !== 'line' || line.end) return fail(Exit.InvalidInput, 'EOF');
+    const text = textOfBytes(line.data).trim();
+    if (text === '') return items;
+    items.push(yield* parse(ctx, text));
+  }
+}
+
+// eslint-disable-next-line require-yield -- a comparison needs nobody
+function* compareOf(_: ScriptContext, line: string): Generator<Ask, Compare, Answer> {
+  return parseCompare(line);
+}
+
+function* txn(ctx: ScriptContext): Script {
+  if (ctx.args.length > 0) fail(Exit.BadArgs, 'txn command does not accept argument');
+  const compare: readonly Compare[] = yield* section(ctx, 'compares', compareOf);
+  const success: readonly RequestOp[] = yield* section(ctx, 'success requests (get, put, del)', parseOperation);
+  const failure: readonly RequestOp[] = yield* section(ctx, 'failure requests (get, put, del)', parseOperation);
+  yield* connect(ctx);
+  printTxn(ctx, yield* must(KVService.Txn, { compare, success, failure } satisfies TxnRequest));
+  return exit();
+}
+
+export const txnCommand: Command = {
+  name: 'txn',
+  use: '[options]',
+  short: 'Applies several requests at once, if comparisons hold',
+  flags: [{ name: 'interactive', shorthand: 'i', type: 'bool', fallback: 'false', usage: 'ask for each part' }],
+  run: txn,
+};

@@ -1,0 +1,75 @@
+/**
+ * What the Go client logs of a call that failed. etcdctl prints it unless told otherwise; here it is silent until
+ * `ETCD_CLIENT_DEBUG` names a level, so that answers are read first.
+ */
+
+import { codeName, type ApiError } from '#etcd/api/errors.ts';
+import { calendar } from '#terminal/text/dates.ts';
+import type { UnaryCall } from '#terminal/etcdctl/connection/client.ts';
+import type { ProgramStart } from '#terminal/program.ts';
+import { isFrom } from '#base/profile.ts';
+
+const LEVELS: ReadonlySet<string> = new Set(['debug', 'info', 'warn']);
+
+/** A time as zap writes it. @param now virtual µs */
+export function stampOf({ epochMillis }: Pick<ProgramStart, 'epochMillis'>, now: number): string {
+  const c = calendar(epochMillis + now / 1000);
+  const two = (n: number): string => String(n).padStart(2, '0');
+  return `${c.year}-${two(c.month)}-${two(c.day)}T${c.hour}:${c.minute}:${c.second}.${String(now % 1_000_000).padStart(6, '0')}Z`;
+}
+
+/**
+ * A line for stderr, or ''. What kept a connection from coming about is always said: nothing else does.
+ * @param address where the last attempt went to
+ */
+export function failureLine({ start, phase }: Command, now: number, call: UnaryCall, error: ApiError, address: string): string {
+  const isOld = start.profile === '3.4.23';
+  const isWanted = !isOld && LEVELS.has((start.env['ETCD_CLIENT_DEBUG'] ?? '').toLowerCase());
+  const isUnconnected = call.failure !== undefined && codeName(error.code) === 'DeadlineExceeded';
+  if (!isWanted && !isUnconnected) return '';
+  const isNewest = isFrom(start.profile, '3.6');
+  const host = (call.endpoints[0] ?? '').replace(/^[a-z]+:\/\//, '');
+  return `${JSON.stringify({
+    level: 'warn',
+    ts: stampOf(start, now),
+    ...(isOld ? {} : { logger: phase === 'endpoint health' ? 'client' : 'etcd-client' }),
+    caller: isOld ? 'clientv3/retry_interceptor.go:62' : `v3/retry_interceptor.go:${isNewest ? 68 : 63}`,
+    msg: 'retrying of unary invoker failed',
+    target: isOld ? `endpoint://client-00000000-0000-4000-8000-000000000000/${host}` : `etcd-endpoints://0xc000126000/${host}`,
+    ...(isNewest ? { peer: peerOf(call, error, address), method: call.method } : {}),
+    attempt: call.retries ?? 0,
+    error: `rpc error: code = ${codeName(error.code)} desc = ${reasonOf(call, error, address, start.profile)}`,
+  })}\n`;
+}
+
+/** Whether the steps of a command are logged too. */
+export const logsSteps = ({ profile, env }: ProgramStart): boolean =>
+  isFrom(profile, '3.5') && /^(?:debug|info)$/i.test(env['ETCD_CLIENT_DEBUG'] ?? '');
+
+/** What runs, and with what. */
+interface Command {
+  readonly start: ProgramStart;
+  readonly phase: string;
+}
+
+/** A call whose time is over between two attempts never had a connection. */
+const wasConnected = (call: UnaryCall, error: ApiError): boolean =>
+  codeName(error.code) !== 'DeadlineExceeded' || (call.attempt !== 0 && call.failure === undefined);
+
+/** Both ends of the connection as gRPC prints them. The local port is made up. */
+function peerOf(call: UnaryCall, error: ApiError, address: string): string {
+  if (!wasConnected(call, error)) return 'Peer{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>}';
+  const remote = address.replace(/^[a-z]+:\/\//, '').replace('localhost', '127.0.0.1');
+  return `Peer{Addr: '${remote}', LocalAddr: '127.0.0.1:50000', AuthInfo: '${address.startsWith('https://') ? 'tls' : 'insecure'}'}`;
+}
+
+function reasonOf(call: UnaryCall, error: ApiError, address: string, profile: string): string {
+  if (wasConnected(call, error)) return error.message;
+  if (profile === '3.4.23') return 'latest balancer error: all SubConns are in TransientFailure';
+  const why =
+    call.failure?.message ??
+    (address.startsWith('https://')
+      ? 'transport: authentication handshake failed: EOF'
+      : `transport: Error while dialing: dial tcp ${address.replace('localhost', '127.0.0.1')}: connect: connection refused`);
+  return `latest balancer error: ${isFrom(profile, '3.6') ? '' : 'last connection error: '}connection error: desc = "${why}"`;
+}

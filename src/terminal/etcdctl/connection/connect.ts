@@ -1,0 +1,173 @@
+/**
+ * What every command does before its first call: check the output format and the endpoints, log in if a user is given.
+ */
+
+import { AuthenticateRequest, type AuthenticateResponse } from '#etcd/api/gen/rpc.ts';
+import { AuthService } from '#etcd/api/rpc.ts';
+import { outputFormat } from '#terminal/etcdctl/output/display.ts';
+import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
+import type { LoginContext } from '#terminal/etcdctl/connection/run-state.ts';
+import { readOffer } from '#terminal/etcdctl/connection/secure.ts';
+import { stampOf } from '#terminal/etcdctl/connection/client-log.ts';
+import { isFrom } from '#base/profile.ts';
+import { refuseShadowed } from '#terminal/etcdctl/connection/shadowed.ts';
+import { lookUpService, ZONE_FILE, ZONE_HINT } from '#terminal/dns-zone.ts';
+import { fromUtf8 } from '#base/bytes.ts';
+import { formatDuration } from '#base/text/go-duration.ts';
+import { isList, variableOf, type FlagValue } from '#terminal/etcdctl/flags.ts';
+import { goQuote } from '#base/text/go-quote.ts';
+import {
+  call,
+  decodeAnswer,
+  errorText,
+  Exit,
+  fail,
+  flagBool,
+  flagString,
+  stop,
+  type Answer,
+  type Ask,
+  type Result,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
+
+const canLogin = (ctx: ScriptContext): ctx is LoginContext => 'setToken' in ctx;
+
+/** Variables that no flag has, such as a misspelt one. 3.6 no longer knows the one that chose the API. */
+function warnOfVariables(ctx: ScriptContext): void {
+  const { start } = ctx;
+  if (!isFrom(start.profile, '3.5')) return;
+  const isNewer = isFrom(start.profile, '3.6');
+  const known = [...GLOBAL_NAMES, 'watch-key', 'watch-range-end', ...(isNewer ? ['max-request-bytes', 'max-recv-bytes'] : ['api'])];
+  for (const [name, value] of Object.entries(start.env)) {
+    if (!name.startsWith('ETCDCTL_') || known.some((flag) => variableOf(flag) === name)) continue;
+    const fields = {
+      caller: `flags/flag.go:${isNewer ? 94 : 93}`,
+      msg: 'unrecognized environment variable',
+      'environment-variable': `${name}=${value}`,
+    };
+    ctx.stderr(`${JSON.stringify({ level: 'warn', ts: stampOf(start, start.now), ...fields })}\n`);
+  }
+}
+
+/** Endpoints by the records of a domain. With none left, those of the flag are asked. */
+function* discovered(ctx: ScriptContext, domain: string): Generator<Ask, readonly string[], Answer> {
+  const answer = yield { type: 'file', request: { type: 'read', path: ZONE_FILE } };
+  const zone = answer.type === 'file' && answer.answer.type === 'data' ? fromUtf8(answer.answer.data) : undefined;
+  const service = flagString(ctx, 'discovery-srv-name');
+  const suffix = service === '' ? '' : `-${service}`;
+  const secure = lookUpService(zone ?? '', `etcd-client-ssl${suffix}`, domain);
+  const plain = lookUpService(zone ?? '', `etcd-client${suffix}`, domain);
+  if (typeof secure === 'string' && typeof plain === 'string') {
+    const hint = zone === undefined && ctx.start.columns > 0 ? ZONE_HINT : '';
+    return stop(Exit.Error, `Error: dns lookup errors: ${secure} and ${plain}\n${hint}`);
+  }
+  const urls = (scheme: string, records: typeof secure): readonly string[] =>
+    typeof records === 'string' ? [] : records.map(({ target, port }) => `${scheme}://${target}:${port}`);
+  const open = urls('http', plain);
+  if (flagBool(ctx, 'insecure-discovery')) return [...urls('https', secure), ...open];
+  for (const url of open) ctx.stderr(`ignoring discovered insecure endpoint ${goQuote(url)}\n`);
+  return urls('https', secure);
+}
+
+/** `--debug`: the global flags as the variables that they could be. What gRPC logs besides is left out. */
+function tellSettings(ctx: ScriptContext): void {
+  const shown = (value: FlagValue | undefined): string =>
+    isList(value) ? `[${value.join(',')}]` : typeof value === 'number' ? formatDuration(value) : String(value ?? '');
+  const lines = GLOBAL_NAMES.map((name) => `${variableOf(name)}=${shown(ctx.flags[name])}\n`);
+  ctx.stderr(lines.join(''));
+}
+
+const GLOBAL_NAMES = [
+  'cacert',
+  'cert',
+  'command-timeout',
+  'debug',
+  'dial-timeout',
+  'discovery-srv',
+  'discovery-srv-name',
+  'endpoints',
+  'hex',
+  'insecure-discovery',
+  'insecure-skip-tls-verify',
+  'insecure-transport',
+  'keepalive-time',
+  'keepalive-timeout',
+  'key',
+  'password',
+  'user',
+  'write-out',
+] as const;
+
+/** What every command checks before it dials. */
+export function* prepare(ctx: ScriptContext): Generator<Ask, void, Answer> {
+  refuseShadowed(ctx);
+  warnOfVariables(ctx);
+  if (flagBool(ctx, 'debug')) tellSettings(ctx);
+  outputFormat(ctx);
+  const domain = flagString(ctx, 'discovery-srv');
+  if (domain !== '' && canLogin(ctx)) {
+    const found = yield* discovered(ctx, domain);
+    if (found.length > 0) ctx.setFound(found);
+  }
+  if (ctx.endpoints.length === 0) fail(Exit.BadConnection, 'etcdclient: no available endpoints');
+  if (canLogin(ctx)) ctx.setOffer(yield* readOffer(ctx));
+}
+
+/**
+ * Who logs in, by `--user` and `--password`; undefined without a user, and without a password, with which the client
+ * does not even try.
+ */
+function* credentials(ctx: ScriptContext): Generator<Ask, AuthenticateRequest | undefined, Answer> {
+  const user = flagString(ctx, 'user');
+  if (user === '' || !canLogin(ctx)) return undefined;
+  const given = flagString(ctx, 'password');
+  const colon = user.indexOf(':');
+  let name = colon < 0 || given !== '' ? user : user.slice(0, colon);
+  let password = given === '' ? (colon < 0 ? undefined : user.slice(colon + 1)) : given;
+  if (password === undefined) {
+    password = yield* readHidden(ctx, 'Password: ');
+    name = user;
+  }
+  return password === '' ? undefined : AuthenticateRequest.create({ name, password });
+}
+
+/** Takes the token of a login. Without authentication the client goes on without one. @returns why there is none */
+function takeToken(ctx: ScriptContext, result: Result<AuthenticateResponse>): string | undefined {
+  if (result.ok && canLogin(ctx)) ctx.setToken(result.value.token);
+  return result.ok || result.error.message === 'etcdserver: authentication is not enabled' ? undefined : errorText(result.error);
+}
+
+/** Ends the command when it cannot work at all. @param code where the login fails */
+export function* connect(ctx: ScriptContext, code: number = Exit.BadConnection): Generator<Ask, void, Answer> {
+  yield* prepare(ctx);
+  const login = yield* credentials(ctx);
+  if (login === undefined) return;
+  const problem = takeToken(ctx, yield* call(AuthService.Authenticate, login));
+  if (problem !== undefined) fail(code, problem);
+}
+
+/** Logs in at each endpoint by itself. @returns where that failed, and why */
+export function* loginAtEach(ctx: ScriptContext, endpoints: readonly string[]): Generator<Ask, ReadonlyMap<string, string>, Answer> {
+  const login = yield* credentials(ctx);
+  if (login === undefined) return new Map();
+  const { path, request } = AuthService.Authenticate;
+  const answer = yield { type: 'calls', method: path, body: request.encode(login).finish(), endpoints };
+  const answers = answer.type === 'calls' ? answer.answers : [];
+  return new Map(
+    answers.flatMap((each) => {
+      const problem = takeToken(ctx, decodeAnswer(AuthService.Authenticate, each));
+      return problem === undefined ? [] : [[each.endpoint, problem] as const];
+    }),
+  );
+}
+
+/**
+ * From 3.5 on the client logs in once more for each stream, and at each member that it turns to by itself: entries of
+ * the log, each of them.
+ */
+export function* loginAgain(ctx: ScriptContext, endpoint?: string): Generator<Ask, void, Answer> {
+  const isAsked = flagString(ctx, 'password') === '' && !flagString(ctx, 'user').includes(':');
+  const login = ctx.start.profile === '3.4.23' || isAsked ? undefined : yield* credentials(ctx);
+  if (login !== undefined) takeToken(ctx, yield* call(AuthService.Authenticate, login, endpoint));
+}

@@ -1,0 +1,28 @@
+/**
+ * Defragments the files of a member that does not run: `etcdutl defrag --data-dir`, and up to 3.5
+ * `etcdctl defrag --data-dir` too.
+ */
+
+import { file } from '#terminal/etcdctl/file-ask.ts';
+import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
+import { exit, Exit, flagString, stop, type Script, type ScriptContext, fail } from '#terminal/etcdctl/script.ts';
+import { isFrom } from '#base/profile.ts';
+
+export const DATA_DIR: FlagSpec = {
+  name: 'data-dir',
+  type: 'string',
+  fallback: '',
+  usage: 'the data directory of a member that does not run',
+};
+
+/** The file of a stopped member has no holes here that could be closed: a member writes it anew at every snapshot. */
+export function* defragDirectory(ctx: ScriptContext): Script {
+  const dir = flagString(ctx, 'data-dir');
+  const found = yield* file({ type: 'list', path: `${dir}/member/snap` });
+  if (found.type === 'error' && isFrom(ctx.start.profile, '3.6'))
+    return fail(Exit.Error, `Failed to defragment etcd data[${dir}] (stat ${dir}/member/snap/db: ${found.message})`);
+  if (found.type === 'error')
+    return stop(Exit.Error, `Failed to defragment etcd data[${dir}] (open ${dir}/member/snap/db: ${found.message})\n`);
+  ctx.stderr('A data directory has no free pages here. Where etcd frees space is in a running member: etcdctl defrag.\n');
+  return exit();
+}

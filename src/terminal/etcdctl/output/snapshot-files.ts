@@ -1,0 +1,193 @@
+/** snapshot status and restore, of etcdctl up to 3.4 and of etcdutl: they need no member, only files. */
+
+import type { LaunchMember } from '#terminal/launch.ts';
+import { isFrom } from '#base/profile.ts';
+import { field, notSupported, outputFormat, printJson } from '#terminal/etcdctl/output/display.ts';
+import type { RestoreAnswer } from '#terminal/restore-request.ts';
+import { file } from '#terminal/etcdctl/file-ask.ts';
+import { logLine } from '#terminal/etcdctl/output/console-log.ts';
+import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
+import { hexId, humanSize, jsonObject } from '#terminal/etcdctl/output/go-text.ts';
+import { urlProblem } from '#base/text/member-urls.ts';
+import { exit, Exit, fail, flagBool, flagInt, flagString, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import { table } from '#terminal/etcdctl/output/table.ts';
+
+/** Says what a file holds, in the format that was asked for. */
+export function* status(ctx: ScriptContext): Script {
+  const [path] = ctx.args;
+  if (path === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, 'snapshot status requires exactly one argument');
+  const format = outputFormat(ctx);
+  if (format === 'protobuf') notSupported(format);
+  const s = yield* file({ type: 'snapshot-status', path });
+  if (s.type === 'error')
+    return fail(
+      Exit.Error,
+      s.code === 'ENOENT' ? `stat ${path}: ${s.message}` : s.code === 'EINVAL' ? s.message : `open ${path}: ${s.message}`,
+    );
+  if (s.type !== 'snapshot') return fail(Exit.Error, `open ${path}: is a directory`);
+  const isNewer = isFrom(ctx.start.profile, '3.6');
+  const version = s.version ?? '';
+  const row = [hexId(BigInt(s.hash)), String(s.revision), String(s.keys), humanSize(BigInt(s.bytes)), ...(isNewer ? [version] : [])];
+  if (format === 'simple') ctx.stdout(`${row.join(', ')}\n`);
+  else if (format === 'table') ctx.stdout(table(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE', ...(isNewer ? ['VERSION'] : [])], [row]));
+  else if (format === 'json')
+    printJson(
+      ctx,
+      jsonObject(
+        ['hash', s.hash],
+        ['revision', s.revision],
+        ['totalKey', s.keys],
+        ['totalSize', s.bytes],
+        ['version', isNewer ? version : undefined],
+      ),
+    );
+  else {
+    field(ctx, 'Hash', s.hash);
+    field(ctx, 'Revision', s.revision);
+    field(ctx, 'Keys', s.keys);
+    field(ctx, 'Size', s.bytes);
+    if (isNewer) field(ctx, 'Version', version);
+  }
+  return exit();
+}
+
+/** `etcdutl hashkv`: what HashKV of a running member says, of a file. */
+export function* hashFile(ctx: ScriptContext): Script {
+  const [path] = ctx.args;
+  if (path === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, 'hashkv requires exactly one argument');
+  const format = outputFormat(ctx);
+  if (format === 'protobuf') notSupported(format);
+  const s = yield* file({ type: 'snapshot-status', path, at: Number(flagInt(ctx, 'rev')) });
+  if (s.type !== 'snapshot')
+    return fail(
+      Exit.Error,
+      s.type === 'error' ? (s.code === 'EINVAL' ? s.message : `stat ${path}: ${s.message}`) : `open ${path}: is a directory`,
+    );
+  const { keysHash } = s;
+  if (typeof keysHash !== 'object') return fail(Exit.Error, keysHash ?? `${path} has no keys`);
+  const { hash, revision, compactRevision } = keysHash;
+  const row = [hash, revision, compactRevision].map(String);
+  if (format === 'simple') ctx.stdout(`${row.join(', ')}\n`);
+  else if (format === 'table') ctx.stdout(table(['HASH', 'HASH REVISION', 'COMPACT REVISION'], [row]));
+  else if (format === 'json') printJson(ctx, jsonObject(['hash', hash], ['hashRevision', revision], ['compactRevision', compactRevision]));
+  else {
+    field(ctx, 'Hash', hash);
+    field(ctx, 'Hash revision', revision);
+    field(ctx, 'Compact revision', compactRevision);
+  }
+  return exit();
+}
+
+/** Flags of restore. */
+export const RESTORE_FLAGS: readonly FlagSpec[] = [
+  { name: 'data-dir', type: 'string', fallback: '', usage: 'the directory to make; NAME.etcd if left out' },
+  {
+    name: 'initial-advertise-peer-urls',
+    type: 'string',
+    fallback: 'http://localhost:2380',
+    usage: 'where this member is reached by its peers',
+  },
+  { name: 'initial-cluster', type: 'string', fallback: 'default=http://localhost:2380', usage: 'the members of the new cluster' },
+  { name: 'initial-cluster-token', type: 'string', fallback: 'etcd-cluster', usage: 'what makes the ids of the new cluster its own' },
+  { name: 'name', type: 'string', fallback: 'default', usage: 'the name of this member' },
+  { name: 'skip-hash-check', type: 'bool', fallback: 'false', usage: 'take a file without a hash, copied from a data directory' },
+  { name: 'wal-dir', type: 'string', fallback: '', usage: 'not in the playground: the log lies in the data directory' },
+];
+
+/** From 3.5 on. */
+export const NEWER_RESTORE_FLAGS: readonly FlagSpec[] = [
+  { name: 'bump-revision', type: 'int64', fallback: '0', usage: 'begin so many revisions further on' },
+  { name: 'initial-memory-map-size', type: 'int64', fallback: '0', usage: 'changes nothing in the playground' },
+  { name: 'mark-compacted', type: 'bool', fallback: 'false', usage: 'count everything up to the new revision as compacted' },
+];
+
+/**
+ * The members that `name=url,name=url` names, in the order of their first mention; URLs that are none end the command.
+ */
+function parseCluster(text: string): readonly LaunchMember[] {
+  const urls = new Map<string, string[]>();
+  for (const pair of text.split(',').map((p) => p.trim())) {
+    if (pair === '') continue;
+    const cut = pair.indexOf('=');
+    const name = cut < 0 ? pair : pair.slice(0, cut);
+    urls.set(name, [...(urls.get(name) ?? []), cut < 0 ? '' : pair.slice(cut + 1)]);
+  }
+  return [...urls].map(([name, peerUrls]) => ({ name, peerUrls: checked(peerUrls) }));
+}
+
+function checked(urls: readonly string[]): readonly string[] {
+  const problem = urlProblem(urls);
+  return problem === undefined ? urls.toSorted() : fail(Exit.Error, problem);
+}
+
+/** Makes a data directory of a snapshot; a member that is started on it belongs to a new cluster. */
+export function* restore(ctx: ScriptContext): Script {
+  const [snapshot] = ctx.args;
+  if (snapshot === undefined || ctx.args.length !== 1) return fail(Exit.BadArgs, 'snapshot restore requires exactly one argument');
+  const name = flagString(ctx, 'name');
+  const bump = flagInt(ctx, 'bump-revision');
+  const markCompacted = flagBool(ctx, 'mark-compacted');
+  if (bump > 0n !== markCompacted) fail(Exit.BadArgs, '--mark-compacted required if --revision-bump > 0');
+  if (bump < 0n || bump > BUMP_MAX) fail(Exit.BadArgs, `--bump-revision must be from 0 to ${BUMP_MAX}`);
+  const initialCluster = parseCluster(flagString(ctx, 'initial-cluster'));
+  if (flagString(ctx, 'wal-dir') !== '') fail(Exit.Error, 'the log lies in the data directory here: leave --wal-dir out');
+  const dataDir = flagString(ctx, 'data-dir') === '' ? `${name}.etcd` : flagString(ctx, 'data-dir');
+  const answer = yield* file({
+    type: 'restore',
+    snapshot,
+    dataDir,
+    name,
+    peerUrls: checked(flagString(ctx, 'initial-advertise-peer-urls').split(',')),
+    initialCluster,
+    initialClusterToken: flagString(ctx, 'initial-cluster-token'),
+    skipHashCheck: flagBool(ctx, 'skip-hash-check'),
+    bumpRevision: Number(bump),
+    markCompacted,
+  });
+  if (answer.type !== 'restored' && answer.type !== 'refused')
+    return fail(Exit.Error, answer.type === 'error' ? answer.message : answer.type);
+  if (ctx.start.argv[0] === 'etcdutl' || ctx.start.profile !== '3.4.23')
+    tellOfRestore(ctx, answer, { snapshot, dataDir, bump: Number(bump) });
+  return answer.type === 'refused' ? fail(Exit.Error, answer.message) : exit();
+}
+
+/** What the log says of a restore, as far as it came. */
+function tellOfRestore(
+  ctx: ScriptContext,
+  answer: RestoreAnswer,
+  { snapshot, dataDir, bump }: { readonly snapshot: string; readonly dataDir: string; readonly bump: number },
+): void {
+  const places = {
+    path: snapshot,
+    'wal-dir': `${dataDir}/member/wal`,
+    'data-dir': dataDir,
+    'snap-dir': `${dataDir}/member/snap`,
+    'initial-memory-map-size': ctx.start.argv[0] === 'etcdutl' ? MAP_BYTES : 0,
+  };
+  if (answer.type === 'refused' && !answer.isBegun) return;
+  logLine(ctx, 'snapshot/v3_snapshot.go:265', 'restoring snapshot', places);
+  if (answer.type === 'refused') return;
+  logLine(ctx, 'membership/store.go:141', 'Trimming membership information from the backend...');
+  if (bump > 0) {
+    const [from, to] = [answer.revision, answer.revision + bump];
+    logLine(ctx, 'snapshot/v3_snapshot.go:356', 'bumping latest revision', {
+      'latest-revision': from,
+      'bump-amount': bump,
+      'new-latest-revision': to,
+    });
+    logLine(ctx, 'snapshot/v3_snapshot.go:373', 'marking revision compacted', { revision: to });
+  }
+  for (const { id, peerUrls } of answer.members)
+    logLine(ctx, 'membership/cluster.go:421', 'added member', {
+      'cluster-id': answer.clusterId,
+      'local-member-id': '0',
+      'added-peer-id': id,
+      'added-peer-peer-urls': peerUrls,
+    });
+  logLine(ctx, 'snapshot/v3_snapshot.go:293', 'restored snapshot', places);
+}
+
+/** How much of the address space etcdutl keeps for a database. */
+const MAP_BYTES = 10 * 1024 ** 3;
+/** Revisions are plain numbers here, with room for a billion more. */
+const BUMP_MAX = 2n ** 52n;

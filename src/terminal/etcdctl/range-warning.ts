@@ -1,0 +1,31 @@
+/**
+ * What etcdctl says of a deletion with an end that `--range` does not vouch for. 3.6 also waits, so that one can still
+ * stop it.
+ */
+
+import { isFrom } from '#base/profile.ts';
+import type { Flags } from '#terminal/etcdctl/kv-ops.ts';
+import { stop, type Answer, type Ask, type ScriptContext } from '#terminal/etcdctl/script.ts';
+
+const ANNOUNCED = 'In etcd v3.6, the operation will be suspended for a few seconds to provide the user time to verify range.\n';
+const WAIT_MICROS = 2_000_000;
+const TIMER = 1;
+
+export function* warnOfRange(ctx: ScriptContext, args: readonly string[], flags: Flags): Generator<Ask, void, Answer> {
+  const { profile } = ctx.start;
+  const [from = '', to] = args;
+  if (to === undefined || flags['range'] === true || !isFrom(profile, '3.5')) return;
+  if (!isFrom(profile, '3.6')) {
+    ctx.stderr(ANNOUNCED);
+    return;
+  }
+  ctx.stderr(
+    `Warning: Keys between ${JSON.stringify(from)} and ${JSON.stringify(to)} will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide \`--range\` flag to avoid the delay.\n`,
+  );
+  ctx.timer(TIMER, WAIT_MICROS);
+  for (;;) {
+    const event = yield { type: 'next', lines: false };
+    if (event.type === 'timer') return;
+    if (event.type === 'signal') stop(event.signal === 'INT' ? 130 : 143, '');
+  }
+}

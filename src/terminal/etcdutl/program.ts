@@ -1,0 +1,142 @@
+/** etcdutl as a program of the world: what is done to a stopped member's files. It came with etcd 3.5. */
+
+import { bytesOfText } from '#base/bytes.ts';
+import { DEFAULT_PROFILE, isFrom, profileOf, releaseOf, type Profile, type Release } from '#base/profile.ts';
+import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
+import { collectPhases, resolve, type Command, type Phase } from '#terminal/etcdctl/command.ts';
+import { completionCommand } from '#terminal/etcdctl/commands/completion.ts';
+import { DATA_DIR, defragDirectory } from '#terminal/etcdctl/defrag-directory.ts';
+import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
+import { migrateCommand } from '#terminal/etcdutl/migrate.ts';
+import { usageOf } from '#terminal/etcdutl/usage.ts';
+import { noteOnCommand, startedAs, type Releases } from '#terminal/etcdctl/commands/other-versions.ts';
+import { launch, resume } from '#terminal/etcdctl/runner.ts';
+import { exit, Exit, fail, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import { hashFile, NEWER_RESTORE_FLAGS, RESTORE_FLAGS, restore, status } from '#terminal/etcdctl/output/snapshot-files.ts';
+
+const GLOBAL_FLAGS: readonly FlagSpec[] = [
+  { name: 'write-out', shorthand: 'w', type: 'string', fallback: 'simple', usage: 'output format: fields, json, protobuf, simple, table' },
+];
+
+/** A cluster of 3.4 has the first etcdutl that there was. */
+const utilityOf = (profile: string): Release => releaseOf(isFrom(profile, '3.5') ? profile : '3.5');
+
+function* version(ctx: ScriptContext): Script {
+  const { version: number, api } = utilityOf(ctx.start.profile);
+  ctx.stdout(`etcdutl version: ${number}\nAPI version: ${api}\n`);
+  return exit();
+}
+
+const REQUIRED_DIR: FlagSpec = { ...DATA_DIR, isRequired: true };
+
+/** A command that cannot be here, with the reason. */
+const explained = (why: string): Phase =>
+  function* explain(ctx: ScriptContext): Script {
+    ctx.stderr(`${why}\n`);
+    return exit(Exit.Error);
+  };
+
+const BACKUP: Command = {
+  name: 'backup',
+  use: '',
+  short: 'Copies the files of v2 (explained)',
+  flags: [REQUIRED_DIR, { name: 'backup-dir', type: 'string', fallback: '', usage: 'where to', isRequired: true }],
+  run: explained('etcdutl backup copies the files of the v2 store. Here, etcdctl snapshot save FILE keeps the keys of v3.'),
+};
+
+/** What came with 3.6. */
+const LATEST: readonly Command[] = [
+  {
+    name: 'hashkv',
+    use: '<filename>',
+    short: 'Hashes the keys of a file',
+    flags: [{ name: 'rev', type: 'int64', fallback: '0', usage: 'up to this revision' }],
+    run: hashFile,
+  },
+  migrateCommand(REQUIRED_DIR),
+];
+
+/** `snapshot save` has moved to etcdctl; no help lists it. */
+const SAVE: Command = {
+  name: 'save',
+  use: '<filename>',
+  short: '',
+  flags: [],
+  isHidden: true,
+  run: function* tell(ctx: ScriptContext): Script {
+    ctx.stderr('Command "save" is deprecated, Use `etcdctl snapshot save` to download snapshot\n');
+    return fail(Exit.BadArgs, 'In order to download snapshot use: `etcdctl snapshot save ...`');
+  },
+};
+
+const treeOf = (profile: Profile): Command => ({
+  name: 'etcdutl',
+  use: '',
+  short: 'An administrative command line tool for etcd3.',
+  flags: [],
+  children: [
+    ...(profile === '3.6' ? [] : [BACKUP]),
+    { name: 'defrag', use: '', short: "Frees the space in a stopped member's file", flags: [REQUIRED_DIR], run: defragDirectory },
+    {
+      name: 'snapshot',
+      use: '<subcommand>',
+      short: 'Looks at snapshots and restores them',
+      flags: [],
+      children: [
+        {
+          name: 'restore',
+          use: '<filename> --data-dir {output dir} [options]',
+          short: 'Restores a data directory from a snapshot',
+          flags: [
+            ...RESTORE_FLAGS.map((flag) => (flag.name === 'data-dir' ? { ...flag, isRequired: true as const } : flag)),
+            ...NEWER_RESTORE_FLAGS,
+          ],
+          run: restore,
+        },
+        { name: 'status', use: '<filename>', short: 'Describes a snapshot file', flags: [], run: status },
+        ...(profile === '3.6' ? [] : [SAVE]),
+      ],
+    },
+    ...(profile === '3.6' ? LATEST : []),
+    { name: 'version', use: '', short: 'Prints the version of etcdutl', flags: [], run: version },
+    completionCommand,
+  ],
+});
+
+const TREES: Releases = { '3.4.23': treeOf('3.4.23'), '3.5': treeOf('3.5'), '3.6': treeOf('3.6') };
+const PHASES = { older: collectPhases(TREES['3.5']), newest: collectPhases(TREES['3.6']) };
+const phasesOf = (profile: string): ReadonlyMap<string, Phase> => (isFrom(profile, '3.6') ? PHASES.newest : PHASES.older);
+
+function say(start: ProgramStart, stdout: string, stderr: string, code: number): ProgramStep {
+  return {
+    state: { profile: start.profile },
+    effects: [
+      ...(stdout === '' ? [] : [{ type: 'stdout', data: bytesOfText(stdout) } as const]),
+      ...(stderr === '' ? [] : [{ type: 'stderr', data: bytesOfText(stderr) } as const]),
+      { type: 'exit', code },
+    ],
+  };
+}
+
+/** The program `etcdutl`. */
+export const etcdutl: Program = {
+  start: (start) => {
+    const profile = profileOf(start.profile) ?? DEFAULT_PROFILE;
+    const tree = TREES[profile];
+    const found = resolve(tree, start.argv.slice(1), GLOBAL_FLAGS);
+    const note = found.type === 'run' || start.columns === 0 ? '' : noteOnCommand(TREES, profile, start.argv.slice(1));
+    if (found.type === 'error') return say(start, '', `${found.stderr}${note}`, found.code);
+    if (found.type === 'help') {
+      const usage = usageOf(tree, found.path, GLOBAL_FLAGS);
+      const [problem = ''] = found.stderr.split('\n');
+      // What is wrong stands before the usage and behind it; 3.6 says it once.
+      const again = isFrom(profile, '3.6') ? '' : `${problem}\n`;
+      return problem.startsWith('Error: ')
+        ? say(start, '', `${problem}\n${usage}\n${again}${note}`, found.code)
+        : say(start, usage, `${found.stderr}${note}`, found.code);
+    }
+    const { path, args, flags, changed, dash } = found;
+    return launch(phasesOf(profile), { start, phase: path.join(' '), args, flags, changed, dash, endpoints: [], timeoutMicros: 0 });
+  },
+  step: (state, event, now) => resume(phasesOf(startedAs(state)), state, event, now),
+};

@@ -1,0 +1,55 @@
+/** `--retry` of curl: what is tried again, when, and what it says of that. */
+
+import { err, step, type CurlState } from '#terminal/http/curl-state.ts';
+import type { ProgramEffect, ProgramStep } from '#terminal/program.ts';
+
+export const RETRY_TIMER = 3;
+
+const REFUSED = 7;
+const TIMED_OUT = 28;
+/** Answers that may be better a little later. */
+const PASSING = [408, 429, 500, 502, 503, 504];
+/** The first wait, which doubles, and the longest. */
+const FIRST_SECONDS = 1;
+const SECONDS_MAX = 600;
+/** Warnings are broken to lines of the terminal's width. */
+const COLUMNS = 79;
+
+/** Why a transfer that ended is worth another try; undefined if it is not. */
+function passing({ options, status }: CurlState, code: number): string | undefined {
+  if (code === TIMED_OUT) return 'timeout';
+  if (code === REFUSED && options.retry?.isRefusedToo === true) return 'connection refused';
+  return PASSING.includes(status) ? 'HTTP error' : options.retry?.isAlways === true && code !== 0 ? '(retrying all errors)' : undefined;
+}
+
+function warning(text: string): string {
+  const lines: string[] = [];
+  let rest = text;
+  const room = COLUMNS - 'Warning: '.length;
+  while (rest.length >= room) {
+    const cut = rest.lastIndexOf(' ', room - 1);
+    lines.push(rest.slice(0, cut < 0 ? room : cut + 1));
+    rest = rest.slice(cut < 0 ? room : cut + 1);
+  }
+  return [...lines, rest].map((line) => `Warning: ${line}\n`).join('');
+}
+
+/**
+ * Waits for another try in the place of an end.
+ * @param before what was said of this one
+ * @returns undefined if there is none
+ */
+export function waitToRetry(state: CurlState, code: number, before: readonly ProgramEffect[], now: number): ProgramStep | undefined {
+  const { retry, silent } = state.options;
+  const why = retry === undefined ? undefined : passing(state, code);
+  const { count, since } = state.tries ?? { count: 0, since: state.startedMicros };
+  if (retry === undefined || why === undefined || count >= retry.times) return undefined;
+  if (retry.maxSeconds > 0 && now - since >= retry.maxSeconds * 1e6) return undefined;
+  const seconds = retry.delaySeconds > 0 ? retry.delaySeconds : Math.min(FIRST_SECONDS * 2 ** count, SECONDS_MAX);
+  const text = `Problem : ${why}. Will retry in ${seconds} seconds. ${retry.times - count} retries left.`;
+  return step({ ...state, tries: { count: count + 1, since } }, [
+    ...before,
+    ...(silent ? [] : [err(warning(text))]),
+    { type: 'timer', timer: RETRY_TIMER, afterMicros: seconds * 1e6 },
+  ]);
+}

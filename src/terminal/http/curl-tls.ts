@@ -1,0 +1,73 @@
+/** curl's certificates: the files that it is given, and what it says of a server that it does not believe. */
+
+import { fromUtf8 } from '#base/bytes.ts';
+import type { FileAnswer } from '#terminal/file-request.ts';
+import type { Connection, ProgramEffect } from '#terminal/program.ts';
+import type { CurlOptions } from '#terminal/http/curl-options.ts';
+import { readAuthorities, readPair } from '#base/tls/files.ts';
+
+type Offer = Exclude<Connection, 'plain'>;
+
+/** Numbers of the questions for these files, by option. */
+const FILES = { cacert: 10, cert: 11, key: 12 } as const;
+type Role = keyof typeof FILES;
+const ROLES: readonly Role[] = ['cacert', 'cert', 'key'];
+
+/** What was found in them; undefined: no such file. Plain data. */
+export type CurlFiles = { readonly [role in Role]?: string | undefined };
+
+/** What of the options is about certificates. */
+export type CertificateOptions = Pick<CurlOptions, Role | 'insecure'>;
+
+/** `-E FILE:PASSWORD`. */
+const pathOf = (options: CertificateOptions, role: Role): string | undefined =>
+  role === 'cert' ? options.cert?.replace(/^(.*\/[^/:]*|[^/][^/:]*):[^/]*$/, '$1') : options[role];
+
+/** Asks for the files that the options name. */
+export const fileQuestions = (options: CertificateOptions): readonly ProgramEffect[] =>
+  ROLES.flatMap((role) => {
+    const path = pathOf(options, role);
+    return path === undefined ? [] : [{ type: 'file', file: FILES[role], request: { type: 'read', path } } as const];
+  });
+
+/** Whose question an answer is for. */
+export const roleOf = (file: number): Role | undefined => ROLES.find((role) => FILES[role] === file);
+export const contentOf = (answer: FileAnswer): string | undefined => (answer.type === 'data' ? fromUtf8(answer.data) : undefined);
+
+export type OfferResult =
+  | { readonly type: 'ok'; readonly offer: Offer }
+  | { readonly type: 'error'; readonly code: number; readonly message: string };
+
+/** What curl goes to an https server with. */
+export function curlOffer(options: CertificateOptions, files: CurlFiles): OfferResult {
+  const { insecure: isTrusting } = options;
+  const [cacert, cert, key = cert] = ROLES.map((role) => pathOf(options, role));
+  const error = (code: number, message: string): OfferResult => ({ type: 'error', code, message });
+  const authorities = readAuthorities(files.cacert ?? '');
+  if (cacert !== undefined && (authorities.type === 'error' || authorities.value.length === 0))
+    return error(77, `error setting certificate file: ${cacert}`);
+  const offer = { library: 'openssl', authorities: authorities.type === 'ok' ? authorities.value : [], isTrusting } as const;
+  if (cert === undefined) return { type: 'ok', offer: { ...offer, certificate: undefined } };
+  if (files.cert === undefined)
+    return error(
+      58,
+      `could not load PEM client certificate from ${cert}, OpenSSL error error:80000002:system library::No such file or directory, (no key found, wrong pass phrase, or wrong file format?)`,
+    );
+  const pair = readPair(files.cert, options.key === undefined ? files.cert : (files.key ?? ''));
+  return pair.type === 'ok'
+    ? { type: 'ok', offer: { ...offer, certificate: pair.value } }
+    : error(58, `unable to set private key file: '${key ?? ''}' type PEM`);
+}
+
+/** What curl says after the error about a server's certificate. */
+export const MORE_DETAILS = `More details here: https://curl.se/docs/sslcerts.html
+
+curl failed to verify the legitimacy of the server and therefore could not
+establish a secure connection to it. To learn more about this situation and
+how to fix it, please visit the web page mentioned above.
+`;
+
+/** What `-v` says of a connection that stands. */
+export const handshakeLines = (cacert: string | undefined): string =>
+  `* ALPN: offers h2,http/1.1\n*  CAfile: ${cacert ?? '/etc/ssl/certs/ca-certificates.crt'}\n*  CApath: /etc/ssl/certs\n` +
+  '* SSL connection using TLSv1.3 / TLS_AES_128_GCM_SHA256\n* ALPN: server accepted h2\n* using HTTP/2\n';

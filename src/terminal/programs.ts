@@ -1,0 +1,20 @@
+/** All programs that a client can run. */
+
+import { etcdctl } from '#terminal/etcdctl-program.ts';
+import { etcdutl } from '#terminal/etcdutl/program.ts';
+import { curl } from '#terminal/http/curl.ts';
+import { httpie } from '#terminal/http/httpie.ts';
+import type { Program, ProgramRegistry } from '#terminal/program.ts';
+import { etcd } from '#terminal/etcd-program.ts';
+import { SHELL_PROGRAM_NAMES, shellProgram } from '#terminal/shell/shell-program.ts';
+
+/** What the shell starts as a process of the world; everything else it does itself. */
+const EXTERNAL: ProgramRegistry = { etcdctl, curl, http: httpie, etcd, etcdutl };
+
+const SHELL: Program = shellProgram(EXTERNAL);
+
+/** A program that starts another finds the shell's commands too: `lock NAME sh -c …`. */
+export const PROGRAMS: ProgramRegistry = {
+  ...Object.fromEntries(SHELL_PROGRAM_NAMES.map((name) => [name, SHELL] as const)),
+  ...EXTERNAL,
+};

@@ -1,0 +1,71 @@
+/** The variables of an awk program, and the record with its fields. */
+
+import { trouble, unescape } from '#terminal/shell/awk/tokens.ts';
+import { formatted, fromOutside, split, textOf, type AwkValue } from '#terminal/shell/awk/values.ts';
+
+export type AwkArray = Map<string, AwkValue>;
+
+const FIELDS_MAX = 10_000;
+
+/** Mutable; lives as long as the program runs. */
+export class AwkMemory {
+  readonly globals = new Map<string, AwkValue | AwkArray>([
+    ['OFS', ' '],
+    ['RS', '\n'],
+    ['ORS', '\n'],
+    ['NR', 0],
+    ['FNR', 0],
+    ['SUBSEP', '\u001c'],
+  ]);
+  /** Those of the function that runs. */
+  locals: Map<string, AwkValue | AwkArray> | undefined;
+  line = '';
+  fields: AwkValue[] = [];
+
+  setLine(text: string): void {
+    this.line = text;
+    this.fields = split(text, textOf(this.plain('FS'))).map(fromOutside);
+    this.globals.set('NF', this.fields.length);
+  }
+
+  resize(count: number): void {
+    if (count < 0 || count > FIELDS_MAX) throw trouble(`a line has at most ${FIELDS_MAX} fields`);
+    while (this.fields.length < count) this.fields.push('');
+    this.fields.length = count;
+    this.globals.set('NF', count);
+    this.line = this.fields.map((field) => this.text(field)).join(textOf(this.plain('OFS')));
+  }
+
+  scope(name: string): Map<string, AwkValue | AwkArray> {
+    return this.locals?.has(name) === true ? this.locals : this.globals;
+  }
+
+  plain(name: string): AwkValue {
+    const value = this.scope(name).get(name);
+    if (value instanceof Map) throw trouble(`${name} is an array, and not a value`);
+    return value;
+  }
+
+  array(name: string): AwkArray {
+    const scope = this.scope(name);
+    const known = scope.get(name);
+    if (known instanceof Map) return known;
+    if (known !== undefined) throw trouble(`${name} is a value, and not an array`);
+    const made: AwkArray = new Map();
+    scope.set(name, made);
+    return made;
+  }
+
+  /** Does `name=value` of the command line. @returns whether it is one */
+  define(word: string): boolean {
+    const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)$/s.exec(word) ?? [];
+    if (name !== undefined) this.globals.set(name, fromOutside(unescape(value)));
+    return name !== undefined;
+  }
+
+  /** @param variable has the format of fractions */
+  text(value: AwkValue, variable = 'CONVFMT'): string {
+    const form = typeof value === 'number' && !Number.isInteger(value) ? this.plain(variable) : undefined;
+    return form === undefined ? textOf(value) : formatted([form, value]);
+  }
+}

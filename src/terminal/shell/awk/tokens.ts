@@ -1,0 +1,87 @@
+/** The words of an awk program. */
+
+import { textOfBytes } from '#base/bytes.ts';
+import { mergeRawBytes } from '#base/text/byte-escapes.ts';
+import { CommandProblem } from '#terminal/shell/command-problem.ts';
+
+export interface AwkToken {
+  readonly type: 'number' | 'string' | 'match' | 'name' | 'call' | 'operator';
+  /** Of a string what it means, of a match its source; a new line is the operator `\n`. */
+  readonly text: string;
+}
+
+export const trouble = (message: string): CommandProblem => new CommandProblem(`awk: ${message}`, 2);
+
+const TOKEN =
+  /(\d+\.?\d*(?:[eE][+-]?\d+)?|\.\d+(?:[eE][+-]?\d+)?)|([A-Za-z_]\w*)(\(?)|(&&|\|\||==|!=|<=|>=|>>|\+\+|--|\*\*=?|[-+*/%^]=|!~|[-+*/%^<>=!~$(){}[\],;?:|])/y;
+
+/** After these a `/` divides. */
+const endsValue = (token: AwkToken | undefined): boolean =>
+  token !== undefined && (token.type === 'operator' ? [')', ']', '$', '++', '--'].includes(token.text) : !KEYWORDS.has(token.text));
+export const KEYWORDS: ReadonlySet<string> = new Set(
+  'BEGIN END function func if else while for do break continue next exit return delete in getline print printf'.split(' '),
+);
+
+/** @throws CommandProblem */
+export function awkTokens(text: string): readonly AwkToken[] {
+  const out: AwkToken[] = [];
+  let at = 0;
+  while (at < text.length) {
+    const ch = text[at] ?? '';
+    if (ch === ' ' || ch === '\t' || ch === '\r') at++;
+    else if (ch === '\\' && /^\\\r?\n/.test(text.slice(at, at + 3))) at = text.indexOf('\n', at) + 1;
+    else if (ch === '#') at = text.indexOf('\n', at) < 0 ? text.length : text.indexOf('\n', at);
+    else if (ch === '\n') {
+      out.push({ type: 'operator', text: '\n' });
+      at++;
+    } else if (ch === '"' || (ch === '/' && !endsValue(out.at(-1)))) {
+      const end = closing(text, at, ch);
+      const inside = text.slice(at + 1, end);
+      out.push(ch === '"' ? { type: 'string', text: unescape(inside) } : { type: 'match', text: inside.replaceAll('\\/', '/') });
+      at = end + 1;
+    } else {
+      TOKEN.lastIndex = at;
+      const match = TOKEN.exec(text);
+      if (match === null) throw trouble(`syntax error at ${text.slice(at, at + 10)}`);
+      const [, number, name, bracket, operator = ''] = match;
+      if (number !== undefined) out.push({ type: 'number', text: number });
+      else if (name === undefined) out.push({ type: 'operator', text: operator === '**' ? '^' : operator === '**=' ? '^=' : operator });
+      else out.push({ type: bracket === '(' && !KEYWORDS.has(name) ? 'call' : 'name', text: name });
+      at += match[0].length - (bracket ?? '').length;
+    }
+  }
+  return out;
+}
+
+/** Where a string or a match ends; within `[…]` a `/` is one of the characters. */
+function closing(text: string, start: number, quote: string): number {
+  let isInSet = false;
+  for (let at = start + 1; at < text.length && text[at] !== '\n'; at++) {
+    const ch = text[at];
+    if (ch === '\\') at++;
+    else if (quote === '/' && ch === '[') isInSet = true;
+    else if (quote === '/' && ch === ']') isInSet = false;
+    else if (ch === quote && !isInSet) return at;
+  }
+  throw trouble(quote === '"' ? 'unterminated string' : 'unterminated regular expression');
+}
+
+const ESCAPES: Readonly<Record<string, string>> = {
+  n: '\n',
+  t: '\t',
+  r: '\r',
+  a: '\u0007',
+  b: '\b',
+  f: '\f',
+  v: '\v',
+  '"': '"',
+  '\\': '\\',
+  '/': '/',
+};
+/** An escape that is none stays, for expressions such as `"\."`. */
+export const unescape = (text: string): string =>
+  mergeRawBytes(
+    text.replace(/\\(?:([0-7]{1,3})|([\s\S]))/g, (all, octal: string | undefined, ch: string | undefined) =>
+      octal === undefined ? (ESCAPES[ch ?? ''] ?? all) : textOfBytes(Uint8Array.of(Number.parseInt(octal, 8))),
+    ),
+  );

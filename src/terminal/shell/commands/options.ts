@@ -1,0 +1,92 @@
+/**
+ * The one reader of options: what a command does not name here is refused. An option that is named and never read must
+ * be harmless by its nature; docs/shell.md says which are, and why.
+ */
+
+import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import type { ShellCommand } from '#terminal/shell/commands/command.ts';
+
+export interface Options {
+  /** By letter, or by the long name of one that has no letter. */
+  readonly flags: ReadonlyMap<string, string>;
+  /** Every value of an option that may come several times; `flags` has the last. */
+  readonly all: (letter: string) => readonly string[];
+  readonly rest: readonly string[];
+}
+
+/**
+ * `-n 3 -r x` with `n:r`.
+ * @param letters as getopt has them: one before `:` takes a value, one before `::` may have one glued to it. With `+`
+ *   in front the options end at the first other word, as for a command that runs another
+ * @param long names between blanks: `lines=n` stands for a letter, `suffix:` takes a value, `color` may have one
+ * @throws CommandProblem
+ */
+export function readOptions(tool: string, args: readonly string[], letters: string, long = ''): Options {
+  const given: (readonly [string, string])[] = [];
+  const rest: string[] = [];
+  const forms = letters.match(/\w:*/g) ?? [];
+  const longForms = long.match(/\S+/g) ?? [];
+  const formOf = (letter: string): string | undefined => forms.find((form) => form.startsWith(letter));
+  const unknown = (option: string): CommandProblem => {
+    const known = [...forms.map((form) => `-${form}`), ...longForms.flatMap((form) => (form.includes('=') ? [] : `--${form}`))];
+    const list = known.join(' ').replaceAll(':', '') || 'none';
+    if (option === '--help' || option === '--version') return new OwnHelp(`${tool} of etcd playground; options: ${list}\n`, 0);
+    return unsupported(tool, `option ${option}`, `there are ${list}`);
+  };
+  let at = 0;
+  const valueOf = (option: string): string => {
+    const value = args[++at];
+    if (value === undefined) throw new CommandProblem(`${tool}: option ${option} requires an argument`, 2);
+    return value;
+  };
+  for (let arg = args[0]; arg !== undefined && arg !== '--'; arg = args[++at]) {
+    if (!/^-./s.test(arg)) {
+      rest.push(arg);
+      if (letters.startsWith('+')) break;
+    } else if (arg.startsWith('--')) {
+      const [name = '', value] = arg.slice(2).split(/=(.*)/s);
+      const [own, letter] = longForms.find((form) => form.split(/[=:]/)[0] === name)?.split('=') ?? [];
+      const form = letter === undefined ? own : formOf(letter);
+      if (form === undefined) throw unknown(`--${name}`);
+      given.push([letter ?? name, value ?? (needsValue(form) ? valueOf(arg) : '')]);
+    } else
+      for (let left = arg.slice(1); left !== ''; left = left.slice(1)) {
+        const letter = left.charAt(0);
+        const form = formOf(letter);
+        if (form === undefined) throw unknown(`-${letter}`);
+        given.push([letter, form === letter ? '' : left === letter && needsValue(form) ? valueOf(`-${letter}`) : left.slice(1)]);
+        if (form !== letter) break;
+      }
+  }
+  const all = (wanted: string): readonly string[] => given.flatMap(([letter, value]) => (letter === wanted ? [value] : []));
+  return { flags: new Map(given), all, rest: [...rest, ...args.slice(at + 1)] };
+}
+
+/** Ends a command that was asked about itself, as scripts do to see whether it is there. */
+export class OwnHelp extends CommandProblem {}
+
+const needsValue = (form: string): boolean => /\w:$/.test(form);
+
+/** Refuses what the real command can do. */
+export const unsupported = (tool: string, what: string, instead: string): CommandProblem =>
+  new CommandProblem(`${tool}: ${what} is not supported here: ${instead}`, 2);
+
+/** A command that has nothing to do here, whichever of its options it gets. */
+export const idle = (letters: string, long = ''): ShellCommand =>
+  /* eslint-disable-next-line require-yield -- it waits for nothing */
+  function* (_frame, args, name) {
+    readOptions(name, args, letters, long);
+    return 0;
+  };
+
+/** `NAME=value` words in front of a command. */
+export function splitAssignments(args: readonly string[]): {
+  readonly env: Readonly<Record<string, string>>;
+  readonly argv: readonly string[];
+} {
+  const env: Record<string, string> = {};
+  let i = 0;
+  for (let match = /^([A-Za-z_]\w*)=(.*)$/s.exec(args[i] ?? ''); match !== null; match = /^([A-Za-z_]\w*)=(.*)$/s.exec(args[++i] ?? ''))
+    env[match[1] ?? ''] = match[2] ?? '';
+  return { env, argv: args.slice(i) };
+}

@@ -1,0 +1,34 @@
+/** Times that `touch -d` gave to files. The run's files know only when they were written, so the shell keeps these. */
+
+import type { FileAnswer, FolderEntry, PlainFileRequest } from '#terminal/file-request.ts';
+import type { Task } from '#terminal/shell/task.ts';
+
+export class FileDates {
+  /** By path, in virtual µs. `writtenAt` tells whether a program has written the file since. */
+  readonly #given = new Map<string, { readonly at: number; readonly writtenAt: number | undefined }>();
+
+  set(path: string, at: number, writtenAt: number | undefined): void {
+    this.#given.set(path, { at, writtenAt });
+  }
+
+  /** The answer to a request, with these times in it. They move with a file, and end when it is written or removed. */
+  *over<W>(request: PlainFileRequest, task: Task<FileAnswer, W>): Task<FileAnswer, W> {
+    const answer = yield* task;
+    const { path } = request;
+    if (answer.type === 'names') {
+      const dated = (entry: FolderEntry): FolderEntry => {
+        const given = this.#given.get(answer.folder ? `${path.replace(/\/$/, '')}/${entry.name}` : path);
+        return given !== undefined && given.writtenAt === entry.changedAt ? { ...entry, changedAt: given.at } : entry;
+      };
+      return { ...answer, entries: answer.entries.map(dated) };
+    }
+    if (answer.type !== 'done' || request.type === 'mkdir') return answer;
+    if (request.type === 'rename') this.#given.delete(request.to);
+    for (const [name, given] of Array.from(this.#given)) {
+      if (!`${name}/`.startsWith(`${path}/`)) continue;
+      this.#given.delete(name);
+      if (request.type === 'rename') this.#given.set(request.to + name.slice(path.length), given);
+    }
+    return answer;
+  }
+}

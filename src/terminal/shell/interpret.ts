@@ -1,0 +1,434 @@
+/**
+ * Runs a parsed script: lists, pipelines, loops, functions, jobs. Each construct as POSIX 2.9 has it; what bash adds
+ * beyond is added where tutorials use it.
+ */
+
+import { CommandProblem, EndingProblem } from '#terminal/shell/command-problem.ts';
+import type { Command, CommandNode, CompoundCommand, CompoundList, ParsedScript, PipelineNode, Statement } from 'unbash';
+import { takeSignals } from '#terminal/shell/commands/traps.ts';
+import type { Word } from '#terminal/text/lexer.ts';
+import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
+import type { ShellHost } from '#terminal/shell/host.ts';
+import { playWords } from '#terminal/shell/play-words.ts';
+import { jobLine, JOBS_MAX } from '#terminal/shell/jobs.ts';
+import { arithmetic, expandOne, expandPattern, expandWords, specialValue } from '#terminal/shell/words/expand.ts';
+import { complain, type Frame, print } from '#terminal/shell/frame.ts';
+import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/leave.ts';
+import { matchesPattern, patternFlags } from '#terminal/shell/words/pattern.ts';
+import { Pipe } from '#terminal/shell/pipe.ts';
+import { loop, select } from '#terminal/shell/loop.ts';
+import { afterProblem, guarded, subshellWithTrap } from '#terminal/shell/problem.ts';
+import { pipeStage, runPiped } from '#terminal/shell/pipeline.ts';
+import { openRedirects } from '#terminal/shell/redirect.ts';
+import { runSimple } from '#terminal/shell/simple.ts';
+import { DEPTH_MAX, fork, restoreLocals, setVariable, variable, type ShellFunction } from '#terminal/shell/state.ts';
+import { readAll, type Streams } from '#terminal/shell/streams.ts';
+import { Interrupted, type Task } from '#terminal/shell/task.ts';
+import { linesBefore, parseShell } from '#terminal/shell/parse.ts';
+import { concatBytes, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
+import { testExpression } from '#terminal/shell/words/test-expression.ts';
+
+/** Exit code of a script that cannot be read. */
+const SYNTAX = 2;
+/** What a `$(…)` may print. */
+const CAPTURE_BYTES_MAX = 16 * 1024 * 1024;
+
+/** Runs a whole text in a shell; gives its exit code. What leaves the shell (`exit`) ends only the text. */
+export function* runText<W>(text: string, state: Frame<W>['state'], streams: Streams, name: string): Task<number, W> {
+  const frame: Frame<W> = { state, streams, source: text, substitute, stream, command: runWords, script: runScriptText };
+  try {
+    return yield* runScriptText(text, frame, name);
+  } catch (error) {
+    if (error instanceof ExitShell) return error.code;
+    if (error instanceof ReturnFunction) return error.code;
+    if (error instanceof BreakLoop) return 0;
+    throw error;
+  }
+}
+
+function* runScriptText<W>(text: string, frame: Frame<W>, name: string): Task<number, W> {
+  const { play } = frame.state.shared.host;
+  const words = play === undefined ? undefined : playWords(text, (word) => specialValue(frame, word));
+  if (play !== undefined && words !== undefined) return yield* playDirectly(words, play, frame);
+  const parsed = parseShell(text);
+  if (parsed.type !== 'ok') {
+    yield* runScriptText(linesBefore(text, parsed.column), frame, name);
+    yield* complain(frame, `${name}: syntax error: ${parsed.message} (at ${parsed.column})\n`);
+    frame.state.status = SYNTAX;
+    return SYNTAX;
+  }
+  return yield* runStatements(parsed.script.commands, { ...frame, source: parsed.script.source ?? text });
+}
+
+function* playDirectly<W>(
+  words: readonly Word[] | SyntaxProblem,
+  play: NonNullable<ShellHost<W>['play']>,
+  frame: Frame<W>,
+): Task<number, W> {
+  if ('type' in words) {
+    yield* complain(frame, `${words.message} (at ${words.column})\n`);
+    return SYNTAX;
+  }
+  return yield* play(words, frame.streams);
+}
+
+/** One level deeper, so that what calls itself ends. */
+function* deeper<T, W>(frame: Frame<W>, run: () => Task<T, W>): Task<T, W> {
+  const { state } = frame;
+  if (state.depth >= DEPTH_MAX) throw new CommandProblem(`more than ${DEPTH_MAX} calls within each other`);
+  state.depth++;
+  try {
+    return yield* run();
+  } finally {
+    state.depth--;
+  }
+}
+
+/** `$(< file)`: what is in the file. */
+function inputOnly({ commands }: ParsedScript): Command['redirects'] | undefined {
+  const [only, ...more] = commands;
+  if (only?.command.type !== 'Command' || more.length > 0) return undefined;
+  const { name, prefix, redirects } = only.command;
+  const isInput =
+    name === undefined && prefix.every(({ type }) => type === 'Redirect') && redirects.length === 1 && redirects[0]?.type === 'Redirect';
+  return isInput && redirects[0]?.type === 'Redirect' && redirects[0].operator === '<' ? redirects : undefined;
+}
+
+function* printInput<W>(redirects: Command['redirects'], frame: Frame<W>): Task<number, W> {
+  const { streams } = yield* openRedirects(redirects, frame);
+  yield* print(frame, yield* readAll(streams.stdin));
+  return 0;
+}
+
+function* substitute<W>(script: ParsedScript, frame: Frame<W>): Task<string, W> {
+  const parts: Bytes[] = [];
+  let bytes = 0;
+  const write = (data: Bytes): void => {
+    bytes += data.length;
+    if (bytes > CAPTURE_BYTES_MAX) throw new CommandProblem('$(…) printed too much');
+    parts.push(data);
+  };
+  const state = fork(frame.state);
+  if (!state.options.has('inherit_errexit')) state.options.delete('e');
+  const streams: Streams = { ...frame.streams, stdout: { type: 'direct', write, terminal: false } };
+  const inner: Frame<W> = { ...frame, state, streams, source: script.source ?? frame.source };
+  const redirects = inputOnly(script);
+  const run = (f: Frame<W>): Task<number, W> =>
+    redirects === undefined ? runStatements(script.commands, f) : guarded(f, (g) => printInput(redirects, g));
+  const [error] = script.errors ?? [];
+  if (error !== undefined) throw new CommandProblem(`syntax error in $(…): ${error.message}`, SYNTAX);
+  frame.state.status = yield* deeper(inner, () => subshellWithTrap(inner, run));
+  frame.state.substitutions++;
+  return textOfBytes(concatBytes(parts)).replace(/(?<!\n)\n+$/, '');
+}
+
+/** The greatest number of a file descriptor, as bash counts them down. */
+const DESCRIPTOR_MAX = 63;
+
+function stream<W>(script: ParsedScript, frame: Frame<W>, reads: boolean): string {
+  const { shared, open, group } = frame.state;
+  if (open.size >= DESCRIPTOR_MAX || shared.scheduler.isFull) throw new CommandProblem('too many files are open');
+  const pipe = new Pipe();
+  const writing: Streams = { ...frame.streams, stdin: Pipe.of(EMPTY_BYTES), typed: false, stdout: { type: 'pipe', pipe } };
+  const streams = reads ? { ...frame.streams, stdin: pipe, typed: false } : writing;
+  const inner: Frame<W> = { ...frame, state: fork(frame.state), streams, source: script.source ?? frame.source };
+  let number = DESCRIPTOR_MAX;
+  while (open.has(`/dev/fd/${number}`)) number--;
+  open.set(`/dev/fd/${number}`, pipe);
+  const task = guarded(inner, (f) => runStatements(script.commands, f));
+  const handle = shared.scheduler.spawn(reads ? pipeStage(task, pipe, undefined) : pipeStage(task, undefined, pipe), group);
+  if (reads) shared.fed.set(pipe, handle);
+  return `/dev/fd/${number}`;
+}
+
+function* runStatements<W>(statements: readonly Statement[], given: Frame<W>): Task<number, W> {
+  let code = 0;
+  for (const statement of statements) {
+    const frame = withLasting(given);
+    code = statement.background === true ? yield* inBackground(statement, frame) : yield* runNode(statement.command, frame);
+    frame.state.status = code;
+  }
+  return code;
+}
+
+/** Those within which what fails has been seen already. */
+const LISTS: ReadonlySet<string> = new Set(['If', 'For', 'ArithmeticFor', 'While', 'Case', 'BraceGroup']);
+
+const innerType = (node: PipelineNode): string => (node.type === 'Redirected' ? node.command.type : node.type);
+
+/** What failed, and was no condition, runs the trap for it and ends a script with `set -e`. */
+function* watched<W>(node: PipelineNode, frame: Frame<W>): Task<number, W> {
+  const { state } = frame;
+  const at = { source: frame.source, pos: node.pos, end: node.end };
+  if (state.conditions === 0) state.at = at;
+  const isNegated = node.type === 'Pipeline' && node.prefixes.some(({ type }) => type === 'Negation');
+  if (isNegated) return yield* asCondition(frame, () => runPipeline(node, frame));
+  const code = yield* runPipeline(node, frame);
+  if (code === 0 || state.conditions > 0) return code;
+  state.at = at; // a function has moved it
+  const onError = state.locals.length === 0 || state.options.has('E') ? state.traps.get('ERR') : undefined;
+  state.status = code;
+  const isList = LISTS.has(innerType(node));
+  if (onError !== undefined && !isList) yield* asCondition(frame, () => runScriptText(onError, frame, 'trap'));
+  if (state.options.has('e') && !isList) throw new ExitShell(code);
+  return code;
+}
+
+/** `set -e` has nothing against what fails here. */
+function* asCondition<W>({ state }: Frame<W>, run: () => Task<number, W>): Task<number, W> {
+  state.conditions++;
+  try {
+    return yield* run();
+  } finally {
+    state.conditions--;
+  }
+}
+
+const runList = <W>(list: CompoundList, frame: Frame<W>): Task<number, W> => runStatements(list.commands, frame);
+
+/** A program in the background is a process of its own: it may end as it likes when it gets a signal. */
+function* asProcess<W>({ command }: Statement, frame: Frame<W>): Task<number, W> {
+  try {
+    return yield* runNode(command, frame);
+  } catch (error) {
+    const isProgram = command.type === 'Command' && !frame.state.functions.has(command.name?.text ?? '');
+    if (isProgram && error instanceof Interrupted && error.own !== undefined) return error.own;
+    throw error;
+  }
+}
+
+function* inBackground<W>(statement: Statement, frame: Frame<W>): Task<number, W> {
+  const { shared } = frame.state;
+  if (shared.jobs.isFull || shared.scheduler.isFull) throw new CommandProblem(`at most ${JOBS_MAX} jobs run at a time`);
+  const group = shared.scheduler.newGroup('job');
+  const text = frame.source.slice(statement.pos, statement.end).trimEnd().replace(/&$/, '').trimEnd();
+  const state = fork(frame.state, group);
+  if (statement.command.type === 'Command') state.traps.clear(); // a program is no subshell, which would inherit ERR
+  const inner: Frame<W> = { ...frame, state, streams: { ...frame.streams, stdin: Pipe.of(new Uint8Array(0)), typed: false } };
+  const job = shared.jobs.add(
+    text,
+    frame.state,
+    group,
+    shared.scheduler.spawn(
+      guarded(inner, (f) => subshellWithTrap(f, () => asProcess(statement, f))),
+      group,
+    ),
+  );
+  frame.state.lastJob = job.pid;
+  if (shared.interactive) yield* complain(frame, `[${job.number}] ${job.pid}\n`);
+  return 0;
+}
+
+function* runNode<W>(node: Statement['command'], frame: Frame<W>): Task<number, W> {
+  if (node.type !== 'AndOr') return yield* watched(node, frame);
+  let code = 0;
+  for (const [i, part] of node.commands.entries()) {
+    const operator = i === 0 ? undefined : node.operators[i - 1];
+    if ((operator === '&&' && code !== 0) || (operator === '||' && code === 0)) continue;
+    code = yield* i < node.commands.length - 1 ? asCondition(frame, () => runPipeline(part, frame)) : watched(part, frame);
+    frame.state.status = code;
+  }
+  return code;
+}
+
+function* runPipeline<W>(node: PipelineNode, frame: Frame<W>): Task<number, W> {
+  if (node.type !== 'Pipeline') return yield* runAlone(node, frame);
+  const { host } = frame.state.shared;
+  const begun = host.now();
+  const [first, ...rest] = node.commands;
+  const code =
+    first === undefined
+      ? 0
+      : rest.length === 0
+        ? yield* runAlone(first, frame)
+        : yield* runPiped(node.commands, node.operators, frame, (command, stage) => runStage(command, stage, frame));
+  yield* takeSignals(frame);
+  if (node.prefixes.some((p) => p.type === 'Time'))
+    yield* complain(frame, timeReport(host.now() - begun, variable(frame.state, 'TIMEFORMAT')));
+  return node.prefixes.filter((p) => p.type === 'Negation').length % 2 === 1 ? (code === 0 ? 1 : 0) : code;
+}
+
+/** With `lastpipe` the last stage is the shell itself, whose traps wait for its own end. */
+function runStage<W>(command: CommandNode, stage: Frame<W>, { state }: Frame<W>): Task<number, W> {
+  const run = (): Task<number, W> => runCommand(command, stage);
+  return guarded(stage, stage.state === state ? run : () => subshellWithTrap(stage, run));
+}
+
+/** With the streams that an `exec` before has left. */
+function withLasting<W>(frame: Frame<W>): Frame<W> {
+  const { lasting } = frame.state;
+  let { streams } = frame;
+  for (let next = lasting.get(streams); next !== undefined; next = lasting.get(streams)) streams = next;
+  return streams === frame.streams ? frame : { ...frame, streams };
+}
+
+/** A command that is a pipeline by itself. */
+function* runAlone<W>(node: CommandNode, frame: Frame<W>): Task<number, W> {
+  const code = yield* runCommand(node, frame);
+  frame.state.pipeStatus = undefined;
+  yield* takeSignals(frame);
+  return code;
+}
+
+function timeReport(micros: number, form = '\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS'): string {
+  return `${form}\n`.replace(/%(\d?)(l?)([RUS])/g, (_, digits: string, long: string, kind: string) => {
+    const seconds = kind === 'R' ? micros / 1e6 : 0;
+    const places = Number(digits || 3);
+    return long === '' ? seconds.toFixed(places) : `${Math.floor(seconds / 60)}m${(seconds % 60).toFixed(places)}s`;
+  });
+}
+
+function* runCommand<W>(node: CommandNode, frame: Frame<W>): Task<number, W> {
+  if (frame.state.group.interrupted !== undefined) throw new Interrupted(frame.state.group.interrupted);
+  try {
+    return yield* runUnguarded(node, frame);
+  } catch (error) {
+    const code = yield* afterProblem(error, frame);
+    const endsList = LISTS.has(innerType(node)) && frame.state.options.has('e') && frame.state.conditions === 0;
+    if (error instanceof EndingProblem || endsList) throw new ExitShell(code);
+    return code;
+  }
+}
+
+function* runUnguarded<W>(node: CommandNode, frame: Frame<W>): Task<number, W> {
+  switch (node.type) {
+    case 'Command':
+      return yield* runSimple(node, frame, callFunction);
+    case 'Function': {
+      frame.state.functions.set(node.name.text, { node, source: frame.source });
+      return 0;
+    }
+    case 'Redirected': {
+      const opened = yield* openRedirects(node.redirects, frame);
+      try {
+        return yield* runCompound(node.command, { ...frame, streams: opened.streams });
+      } finally {
+        yield* opened.close();
+      }
+    }
+    case 'Coproc':
+      throw new CommandProblem('coproc is not supported here');
+    default:
+      return yield* runCompound(node, frame);
+  }
+}
+
+function* runBody<W>({ node: { body }, source }: ShellFunction, frame: Frame<W>): Task<number, W> {
+  try {
+    return yield* body.type === 'CompoundList' ? runList(body, { ...frame, source }) : runCommand(body, { ...frame, source });
+  } catch (error) {
+    if (error instanceof ReturnFunction) return error.code;
+    throw error;
+  }
+}
+
+function* callFunction<W>(name: string, args: readonly string[], frame: Frame<W>): Task<number, W> {
+  const found = frame.state.functions.get(name);
+  if (found === undefined) return 127;
+  const { state } = frame;
+  const before = state.args;
+  state.args = args;
+  state.calls = [name, ...state.calls];
+  state.locals.push(new Map());
+  // A function does not inherit this trap: it runs for the one that sets it.
+  const outerTrap = state.traps.get('RETURN');
+  state.traps.delete('RETURN');
+  try {
+    const code = yield* deeper(frame, () => runBody(found, frame));
+    const onReturn = state.traps.get('RETURN');
+    if (onReturn !== undefined) yield* deeper(frame, () => runScriptText(onReturn, frame, 'trap'));
+    return code;
+  } finally {
+    if (outerTrap !== undefined) state.traps.set('RETURN', outerTrap);
+    state.args = before;
+    state.calls = state.calls.slice(1);
+    restoreLocals(state);
+  }
+}
+
+function* runWords<W>(argv: readonly string[], frame: Frame<W>, env: Readonly<Record<string, string>> = {}): Task<number, W> {
+  return yield* deeper(frame, () => runSimple({ argv, env }, frame, callFunction));
+}
+
+function* runCompound<W>(node: CompoundCommand, frame: Frame<W>): Task<number, W> {
+  switch (node.type) {
+    case 'If':
+      if ((yield* runCondition(node.clause, frame)) === 0) return yield* runList(node.then, frame);
+      for (const other of node.elif) if ((yield* runCondition(other.clause, frame)) === 0) return yield* runList(other.then, frame);
+      return node.else === undefined ? 0 : yield* runList(node.else, frame);
+    case 'For': {
+      const words = node.wordlist === undefined ? frame.state.args : yield* expandWords(frame, node.wordlist);
+      let at = 0;
+      return yield* loop(
+        frame,
+        () => runList(node.body, frame),
+        function* () {
+          const word = words[at++];
+          if (word !== undefined) setVariable(frame.state, node.name.text, word);
+          return word !== undefined;
+        },
+      );
+    }
+    case 'ArithmeticFor': {
+      if (node.initialize !== undefined) yield* arithmetic(frame, node.initialize);
+      let isFirst = true;
+      return yield* loop(
+        frame,
+        () => runList(node.body, frame),
+        function* () {
+          if (!isFirst && node.update !== undefined) yield* arithmetic(frame, node.update);
+          isFirst = false;
+          return node.test === undefined || (yield* arithmetic(frame, node.test)) !== 0n;
+        },
+      );
+    }
+    case 'While':
+      return yield* loop(
+        frame,
+        () => runList(node.body, frame),
+        function* () {
+          return ((yield* runCondition(node.clause, frame)) === 0) === (node.kind === 'while');
+        },
+      );
+    case 'Case':
+      return yield* runCase(node, frame);
+    case 'Subshell': {
+      const inner = { ...frame, state: fork(frame.state) };
+      return yield* subshellWithTrap(inner, (f) => runList(node.body, f));
+    }
+    case 'BraceGroup':
+      return yield* runList(node.body, frame);
+    case 'ArithmeticCommand':
+      return node.expression !== undefined && (yield* arithmetic(frame, node.expression)) !== 0n ? 0 : 1;
+    case 'TestCommand':
+      return (yield* testExpression(frame, node.expression)) ? 0 : 1;
+    case 'Select': {
+      const words = node.wordlist === undefined ? frame.state.args : yield* expandWords(frame, node.wordlist);
+      return yield* select(frame, node.name.text, words, () => runList(node.body, frame));
+    }
+  }
+}
+
+const runCondition = <W>(list: CompoundList, frame: Frame<W>): Task<number, W> => asCondition(frame, () => runList(list, frame));
+
+function* runCase<W>(node: Extract<CompoundCommand, { readonly type: 'Case' }>, frame: Frame<W>): Task<number, W> {
+  const word = yield* expandOne(frame, node.word);
+  let code = 0;
+  let falls = false;
+  for (const item of node.items) {
+    let isHit = falls;
+    for (const pattern of item.pattern)
+      isHit ||= matchesPattern(word, yield* expandPattern(frame, pattern), `x${patternFlags(frame.state.options)}`);
+    if (!isHit) continue;
+    code = yield* runList(item.body, frame);
+    if (item.terminator === undefined || item.terminator === ';;') return code;
+    falls = item.terminator === ';&';
+  }
+  return code;
+}
+
+/** Says which jobs ended since it was said last. */
+export function* announceJobs<W>(frame: Pick<Frame<W>, 'state' | 'streams'>): Task<void, W> {
+  const full: Frame<W> = { ...frame, source: '', substitute, stream, command: runWords, script: runScriptText };
+  for (const job of frame.state.shared.jobs.takeEnded()) yield* print(full, jobLine(job, true));
+}

@@ -1,0 +1,206 @@
+/** Redirections: `<`, `>`, `>>`, `2>&1`, `&>`, here-documents and here-strings. */
+
+import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import type { HereDoc, Redirect, Redirection } from 'unbash';
+import { resolvePath } from '#terminal/file-request.ts';
+import { exists } from '#terminal/shell/tools/whole-file.ts';
+import { expandOne, expandParts, expandWords } from '#terminal/shell/words/expand.ts';
+import type { Frame } from '#terminal/shell/frame.ts';
+import { Pipe } from '#terminal/shell/pipe.ts';
+import { connects, specialFile } from '#terminal/shell/special-files.ts';
+import { writeTo, type OpenFile, type Sink, type Streams } from '#terminal/shell/streams.ts';
+import type { Task } from '#terminal/shell/task.ts';
+import { bytesOfText, EMPTY_BYTES } from '#base/bytes.ts';
+import { sentence } from '#terminal/shell/words/file-words.ts';
+import { setVariable, variable } from '#terminal/shell/state.ts';
+
+export interface Opened<W> {
+  readonly streams: Streams;
+  /** Makes the files that nothing was written to. */
+  readonly close: () => Task<void, W>;
+}
+
+/** Commands that say all they have to say before anything else can look at the file. */
+const SAYS_AT_ONCE: ReadonlySet<string> = new Set(['echo', 'printf']);
+
+/**
+ * Streams with redirections, in their order. A file of `>` is emptied before the command runs, as everywhere:
+ * `sort f > f` finds nothing in it.
+ * @param command its name, if there is one
+ * @throws CommandProblem
+ */
+export function* openRedirects<W>(redirects: readonly Redirection[], frame: Frame<W>, command = ''): Task<Opened<W>, W> {
+  let { streams } = frame;
+  const isAtOnce =
+    frame.state.shared.isOfFirstRelease === true ||
+    SAYS_AT_ONCE.has(command) ||
+    (command === 'cat' && redirects.some((r) => r.type !== 'Redirect'));
+  const files: OpenFile[] = [];
+  for (const redirect of redirects) {
+    if (redirect.type === 'HereDoc') streams = withInput(redirect, streams, yield* hereDocument(redirect, frame));
+    else if (redirect.type === 'HereString')
+      streams = withInput(redirect, streams, `${redirect.target === undefined ? '' : yield* expandOne(frame, redirect.target)}\n`);
+    else streams = yield* openOne(redirect, frame, streams, files, isAtOnce);
+  }
+  const { host, locks } = frame.state.shared;
+  const write = (path: string, data: Uint8Array, append: boolean) => host.file({ type: 'write', path, data, append });
+  return {
+    streams,
+    *close() {
+      const isOwn = streams.stdin !== frame.streams.stdin && ![...(frame.streams.more?.values() ?? [])].includes(streams.stdin);
+      if (isOwn) streams.stdin.close(); // who still writes into it is told
+      yield* endFed(streams, frame);
+      for (const file of files) {
+        if (file.fresh) yield* writeTo({ type: 'file', file }, EMPTY_BYTES, write);
+        if (locks.get(file.path) === file) locks.delete(file.path);
+      }
+    },
+  };
+}
+
+/** Nobody writes to a `>(…)` any more: it says what it has to say. */
+export function* endFed<W>({ stdout, stderr }: Streams, { state, streams }: Pick<Frame<W>, 'state' | 'streams'>): Task<void, W> {
+  const { fed } = state.shared;
+  for (const sink of [stdout, stderr]) {
+    const reader = sink.type === 'pipe' && sink !== streams.stdout && sink !== streams.stderr ? fed.get(sink.pipe) : undefined;
+    if (sink.type !== 'pipe' || reader === undefined) continue;
+    fed.delete(sink.pipe);
+    sink.pipe.end();
+    yield { type: 'ended', tasks: [reader] };
+  }
+}
+
+function withInput({ descriptor }: Redirection, streams: Streams, text: string): Streams {
+  const input = Pipe.of(bytesOfText(text));
+  return descriptor?.type === 'FileDescriptor' && descriptor.value > 0
+    ? withMore(streams, descriptor.value, input)
+    : { ...streams, stdin: input, typed: false };
+}
+
+function* hereDocument<W>(node: HereDoc, frame: Frame<W>): Task<string, W> {
+  const { body } = node;
+  const untabbed = (text: string, isFirst: boolean): string =>
+    node.operator === '<<-' ? text.replace(isFirst ? /^\t+/gm : /(?<=\n)\t+/g, '') : text;
+  if (node.delimiter?.quoted === true || body.parts === undefined) return untabbed(body.text, true);
+  const parts = body.parts.map((part, i) => (part.type === 'Literal' ? { ...part, value: untabbed(part.value, i === 0) } : part));
+  return yield* expandParts(frame, parts);
+}
+
+function* openOne<W>(redirect: Redirect, frame: Frame<W>, streams: Streams, files: OpenFile[], isAtOnce: boolean): Task<Streams, W> {
+  const { operator, descriptor } = redirect;
+  const [name, ...more] = redirect.target === undefined ? [''] : yield* expandWords(frame, [redirect.target]);
+  if (name === undefined || more.length > 0) throw new CommandProblem(`${redirect.target?.text ?? ''}: ambiguous redirect`);
+  const number =
+    descriptor === undefined || descriptor.type === 'FileDescriptor'
+      ? descriptor?.value
+      : namedNumber(descriptor.name, name === '-', frame, streams);
+  if (operator === '<' || operator === '<>') {
+    const input = yield* openInput(name, frame);
+    return number === undefined || number === 0 ? { ...streams, stdin: input, typed: false } : withMore(streams, number, input);
+  }
+  if (operator === '<&') {
+    if (name === '-')
+      return (number ?? 0) === 0 ? { ...streams, stdin: Pipe.of(EMPTY_BYTES), typed: false } : withMore(streams, number ?? 0, undefined);
+    const input = name === '0' ? streams.stdin : streams.more?.get(Number(name));
+    if (!(input instanceof Pipe)) throw new CommandProblem(`${name}: Bad file descriptor`);
+    if ((number ?? 0) > 0) return withMore(streams, number ?? 0, input);
+    return name === '0' ? streams : { ...streams, stdin: input, typed: false };
+  }
+  if (operator === '>&' && (/^\d+$/.test(name) || name === '-')) {
+    if (name === '-' && (number ?? 1) > 2) return withMore(streams, number ?? 1, undefined);
+    const source =
+      name === '1'
+        ? streams.stdout
+        : name === '2'
+          ? streams.stderr
+          : name === '-'
+            ? ({ type: 'nothing' } as const)
+            : streams.more?.get(Number(name));
+    if (source === undefined || source instanceof Pipe) throw new CommandProblem(`${name}: Bad file descriptor`);
+    return put(streams, number ?? 1, source);
+  }
+  const sink = yield* openOutput(name, operator === '>>' || operator === '&>>', frame);
+  if (frame.state.options.has('C') && sink.type === 'file' && sink.file.exists && (operator === '>' || operator === '&>'))
+    throw new CommandProblem(`${name}: cannot overwrite existing file`);
+  if (sink.type === 'file') {
+    if (!isAtOnce) yield* empty(sink.file, frame);
+    files.push(sink.file);
+  }
+  if (operator === '&>' || operator === '&>>' || (operator === '>&' && number === undefined))
+    return { ...streams, stdout: sink, stderr: sink };
+  return put(streams, number ?? 1, sink);
+}
+
+/** `{name}>`: a free number from 10 on goes into the variable; to close, it is taken from there. */
+function namedNumber<W>(name: string, closes: boolean, { state }: Frame<W>, { more }: Streams): number {
+  if (!closes) setVariable(state, name, String(Math.max(9, ...(more?.keys() ?? [])) + 1));
+  return Number(variable(state, name));
+}
+
+function put(streams: Streams, number: number, sink: Sink): Streams {
+  if (number === 1) return { ...streams, stdout: sink };
+  if (number === 2) return { ...streams, stderr: sink };
+  return withMore(streams, number, sink);
+}
+
+/** @param to undefined: it is closed */
+function withMore(streams: Streams, number: number, to: Sink | Pipe | undefined): Streams {
+  const more = new Map(streams.more);
+  if (to === undefined) more.delete(number);
+  else more.set(number, to);
+  return { ...streams, more };
+}
+
+function* openInput<W>(name: string, frame: Frame<W>): Task<Pipe, W> {
+  const special = specialFile(name, frame);
+  if (special !== undefined) return special;
+  if (yield* connects(frame, name)) return Pipe.of(EMPTY_BYTES);
+  if (name === '') throw new CommandProblem('a file is missing');
+  const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(name, frame.state.cwd) });
+  if (answer.type === 'data') return Pipe.of(answer.data);
+  throw new CommandProblem(`${name}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`);
+}
+
+function* openOutput<W>(name: string, append: boolean, frame: Frame<W>): Task<Sink, W> {
+  if (name === '/dev/null' || (yield* connects(frame, name))) return { type: 'nothing' };
+  if (/^\/dev\/(?:stdout|tty|fd\/1)$/.test(name)) return frame.streams.stdout;
+  if (name === '/dev/stderr' || name === '/dev/fd/2') return frame.streams.stderr;
+  const pipe = frame.state.open.get(name);
+  if (pipe !== undefined && frame.state.shared.fed.has(pipe)) return { type: 'pipe', pipe };
+  if (name === '') throw new CommandProblem('a file is missing');
+  return { type: 'file', file: yield* openFile(name, append, frame) };
+}
+
+/** Where a tool writes to a name, as `>` or `>>` would. */
+export function* openSink<W>(name: string, append: boolean, frame: Frame<W>): Task<Sink, W> {
+  if (frame.state.shared.isOfFirstRelease === true && !name.startsWith('/dev/')) {
+    const isThere = yield* exists(frame, name);
+    return { type: 'file', file: { path: resolvePath(name, frame.state.cwd), name, exists: isThere, fresh: !(append && isThere) } };
+  }
+  const sink = yield* openOutput(name, append, frame);
+  if (sink.type === 'file') yield* empty(sink.file, frame);
+  return sink;
+}
+
+/** A file to be written; nothing is changed yet. @throws CommandProblem */
+export function* openFile<W>(name: string, append: boolean, frame: Frame<W>): Task<OpenFile, W> {
+  const path = resolvePath(name, frame.state.cwd);
+  const answer = yield* frame.state.shared.host.file({ type: 'list', path });
+  if (answer.type === 'names' && answer.folder) throw new CommandProblem(`${name}: Is a directory`);
+  const isThere = answer.type === 'names';
+  if (answer.type === 'error' && answer.code !== 'ENOENT') throw new CommandProblem(`${name}: ${sentence(answer.message)}`);
+  if (!isThere) {
+    const above = yield* frame.state.shared.host.file({ type: 'list', path: resolvePath('..', path) });
+    if (above.type === 'error') throw new CommandProblem(`${name}: ${sentence(above.message)}`);
+  }
+  const isEmpty = isThere && (answer.entries[0]?.bytes ?? 0) === 0;
+  return { path, name, exists: isThere, fresh: !(isThere && (append || isEmpty)) };
+}
+
+/** Makes the file, or takes away what is in it. @throws CommandProblem */
+export function* empty<W>(file: OpenFile, frame: Frame<W>): Task<void, W> {
+  if (!file.fresh) return;
+  file.fresh = false;
+  const answer = yield* frame.state.shared.host.file({ type: 'write', path: file.path, data: EMPTY_BYTES, append: false });
+  if (answer.type === 'error') throw new CommandProblem(`${file.name}: ${sentence(answer.message)}`);
+}

@@ -1,0 +1,56 @@
+/**
+ * Where a match can begin, as an expression of JavaScript, whose engine passes over the rest of a text much faster
+ * than steps do. It has no loops, so its work at each place is bounded.
+ */
+
+import type { Step } from '#terminal/shell/regex/compile.ts';
+
+const LENGTH_MAX = 16;
+/** Alternatives as they are written, and how many more the forks further on may make of them. */
+const FIRST_WAYS_MAX = 1000;
+const MORE_WAYS_MAX = 16;
+const OPTIONAL_MAX = 500;
+
+interface Way {
+  readonly source: string;
+  readonly step: Step;
+}
+
+/** The ways that are one character or anchor longer; itself where that cannot be told. */
+function longer(way: Way, anyCase: boolean): readonly Way[] {
+  const ways: Way[] = [];
+  const steps = new Set([way.step]);
+  for (const step of steps) {
+    if (steps.size > 2 * FIRST_WAYS_MAX) return [way];
+    if (step.type === 'fork') steps.add(step.next).add(step.other);
+    else if (step.type === 'mark' || step.type === 'look') steps.add(step.next);
+    else if ('test' in step && step.test.ignoreCase === anyCase) ways.push({ source: way.source + step.test.source, step: step.next });
+    else return [way];
+  }
+  return ways;
+}
+
+/** The `.{0,40}` of `.{0,40}word`, with which people look into a long line. */
+function optionalRun(first: Step, anyCase: boolean): Way | undefined {
+  if (first.type !== 'fork' || first.next.type !== 'character' || first.next.test.ignoreCase !== anyCase) return undefined;
+  const { test } = first.next;
+  let step: Step = first;
+  for (let count = 1; count <= OPTIONAL_MAX; count++) {
+    if (step.type !== 'fork' || step.other !== first.other || step.next.type !== 'character' || step.next.test !== test) break;
+    step = step.next.next;
+    if (step === first.other) return { source: `${test.source}{0,${count}}`, step };
+  }
+  return undefined;
+}
+
+export function beginningOf(first: Step, anyCase: boolean): RegExp {
+  const run = optionalRun(first, anyCase);
+  let ways = run === undefined ? longer({ source: '', step: first }, anyCase) : [run];
+  const most = ways.length + MORE_WAYS_MAX;
+  for (let length = 1; length < LENGTH_MAX; length++) {
+    const next = ways.flatMap((way) => longer(way, anyCase));
+    if (next.length > most) break;
+    ways = next;
+  }
+  return new RegExp(ways.map(({ source }) => source).join('|'), anyCase ? 'giu' : 'gu');
+}

@@ -1,0 +1,299 @@
+/**
+ * The shell as a program of the world: what `lock NAME sh -c '…'`, `watch … -- echo` and `exec-watch` start. Its
+ * running state cannot be stored, but everything that it does follows from the events that it got; so its plain state
+ * is those events, and after a checkpoint it is run over them again.
+ */
+
+import type { FileAnswer } from '#terminal/file-request.ts';
+import type { Program, ProgramRegistry, ProgramEffect, ProgramEvent, ProgramStart } from '#terminal/program.ts';
+import { TOOLS } from '#terminal/shell/commands/command-table.ts';
+import { quoteWords } from '#base/text/shell-quote.ts';
+import type { ExternalCommand, ShellHost } from '#terminal/shell/host.ts';
+import { runText } from '#terminal/shell/interpret.ts';
+import { Jobs } from '#terminal/shell/jobs.ts';
+import { Pipe } from '#terminal/shell/pipe.ts';
+import { createState } from '#terminal/shell/state.ts';
+import { writeTo, type Sink, type Streams } from '#terminal/shell/streams.ts';
+import { Scheduler, type Task, type TaskGroup, type TaskHandle } from '#terminal/shell/task.ts';
+import { bytesOfText, EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
+import { asPlain } from '#base/plain.ts';
+import { FileDates } from '#terminal/shell/file-dates.ts';
+
+/** Events that one shell may get in its life. */
+const EVENTS_MAX = 20_000;
+const GIVEN_UP = 125;
+
+/** Until the program's own side says so; the answer is what was waited for. */
+interface ProgramWait {
+  readonly isReady: () => boolean;
+}
+
+/** What was put together from a start and all events since. Plain. */
+interface ShellProgramState {
+  readonly start: ProgramStart;
+  /** Only the first release stored this. */
+  readonly programs?: readonly string[];
+  /** `[time, event]`. */
+  readonly events: readonly (readonly [number, ProgramEvent])[];
+}
+
+interface ChildState {
+  readonly chunks: { readonly stderr: boolean; readonly data: Bytes }[];
+  code: number | undefined;
+  failure: string | undefined;
+}
+
+/** A running shell. Mutable. */
+class ShellRun {
+  readonly #start: ProgramStart;
+  readonly #programs: ProgramRegistry;
+  readonly #scheduler = new Scheduler<ProgramWait>();
+  readonly #group: TaskGroup;
+  readonly #task: TaskHandle;
+  readonly #stdin = new Pipe();
+  readonly #children = new Map<number, ChildState>();
+  readonly #files = new Map<number, FileAnswer>();
+  readonly #timers = new Set<number>();
+  #effects: ProgramEffect[] = [];
+  #now: number;
+  /** What was asked for under each number, from 1 on. */
+  readonly #asked: ProgramEvent['type'][] = [];
+  #ended = false;
+
+  constructor({ start, programs: stored }: ShellProgramState, programs: ProgramRegistry) {
+    this.#start = start;
+    this.#programs = programs;
+    this.#now = start.now;
+    this.#group = this.#scheduler.newGroup('program');
+    const dates = new FileDates();
+    const host: ShellHost<ProgramWait> = {
+      now: () => this.#now,
+      epochMillis: () => start.epochMillis,
+      profile: () => start.profile,
+      columns: start.columns,
+      programs: Object.keys(programs),
+      run: (command, group) => this.#runChild(command, group),
+      file: (request) => dates.over(request, this.#file(request)),
+      sleep: (micros) => this.#sleep(micros),
+      play: undefined,
+      serve: undefined,
+    };
+    const shared = {
+      host,
+      scheduler: this.#scheduler,
+      jobs: new Jobs(),
+      history: [],
+      locks: new Map(),
+      dates,
+      fed: new Map(),
+      interactive: false,
+      isOfFirstRelease: stored !== undefined,
+      budget: { at: 0, used: 0 },
+    };
+    const sink = (type: 'stdout' | 'stderr'): Sink => ({
+      type: 'direct',
+      terminal: false,
+      write: (data) => void this.#effects.push({ type, data }),
+    });
+    const streams: Streams = { stdin: this.#stdin, typed: false, stdout: sink('stdout'), stderr: sink('stderr') };
+    const [name = 'sh'] = start.argv;
+    const state = createState(shared, this.#group, name, start.env, []);
+    this.#task = this.#scheduler.spawn(runText(quoteWords(start.argv), state, streams, name), this.#group);
+    this.#scheduler.run();
+  }
+
+  /** Takes what it did since the last call. */
+  take(): readonly ProgramEffect[] {
+    if (this.#task.done && !this.#ended) {
+      this.#ended = true;
+      this.#effects.push({ type: 'exit', code: this.#task.code });
+    }
+    const effects = this.#effects;
+    this.#effects = [];
+    return effects;
+  }
+
+  /** False for an answer to something that it never asked: another version of the shell did. */
+  expects(event: ProgramEvent): boolean {
+    const number = 'timer' in event ? event.timer : 'file' in event ? event.file : 'child' in event ? event.child : undefined;
+    return number === undefined || this.#asked[number - 1] === event.type;
+  }
+
+  handle(event: ProgramEvent, now: number): void {
+    this.#now = now;
+    switch (event.type) {
+      case 'stdin':
+        this.#stdin.write(event.data);
+        break;
+      case 'stdin-end':
+        this.#stdin.end();
+        break;
+      case 'signal':
+        this.#scheduler.signal(this.#group, event.signal, event.signal === 'INT' ? 130 : 143);
+        break;
+      case 'timer':
+        this.#timers.delete(event.timer);
+        break;
+      case 'file':
+        this.#files.set(event.file, event.answer);
+        break;
+      case 'child':
+        this.#onChild(event.child, event.event);
+        break;
+      case 'call':
+        break;
+    }
+    this.#proceed();
+  }
+
+  #onChild(number: number, event: Extract<ProgramEvent, { readonly type: 'child' }>['event']): void {
+    const child = this.#children.get(number);
+    if (child === undefined) return;
+    if (event.type === 'output') child.chunks.push({ stderr: event.stderr, data: event.data });
+    else if (event.type === 'exit') child.code = event.code;
+    else child.failure = event.message;
+  }
+
+  #proceed(): void {
+    this.#scheduler.run();
+    for (let isOver = false; !isOver;) {
+      isOver = true;
+      for (const { ticket, wait } of this.#scheduler.waits()) {
+        if (!wait.isReady()) continue;
+        this.#scheduler.answer(ticket, true);
+        isOver = false;
+      }
+      this.#scheduler.run();
+    }
+  }
+
+  *#sleep(micros: number): Task<void, ProgramWait> {
+    const timer = this.#asked.push('timer');
+    this.#timers.add(timer);
+    this.#effects.push({ type: 'timer', timer, afterMicros: Math.max(1, micros) });
+    yield { type: 'host', wait: { isReady: () => !this.#timers.has(timer) } };
+  }
+
+  *#file(request: Parameters<ShellHost<ProgramWait>['file']>[0]): Task<FileAnswer, ProgramWait> {
+    const file = this.#asked.push('file');
+    this.#effects.push({ type: 'file', file, request });
+    yield { type: 'host', wait: { isReady: () => this.#files.has(file) } };
+    const answer = this.#files.get(file);
+    this.#files.delete(file);
+    return answer ?? { type: 'done' };
+  }
+
+  *#runChild(command: ExternalCommand, group: TaskGroup): Task<number, ProgramWait> {
+    const { streams, argv, env } = command;
+    yield { type: 'idle' };
+    const reads = this.#readsInput(argv, env);
+    const input = reads ? streams.stdin.take() : EMPTY_BYTES;
+    const whole = !reads || streams.stdin.isAtEnd;
+    if (!whole) streams.stdin.unread(input);
+    const number = this.#asked.push('child');
+    const child: ChildState = { chunks: [], code: undefined, failure: undefined };
+    this.#children.set(number, child);
+    const inherits = streams.stdout.type === 'direct' && streams.stderr.type === 'direct';
+    this.#effects.push({
+      type: 'spawn',
+      child: number,
+      argv,
+      env,
+      output: inherits ? 'inherit' : 'piped',
+      input: whole ? input : undefined,
+    });
+    group.processes.set(`child ${number}`, (signal) => void this.#effects.push({ type: 'child-signal', child: number, signal }));
+    const feeder = whole ? undefined : this.#scheduler.spawn(this.#feed(number, streams.stdin), group);
+    try {
+      return yield* this.#follow(child, argv[0] ?? '', streams);
+    } finally {
+      group.processes.delete(`child ${number}`);
+      this.#children.delete(number);
+      if (feeder !== undefined) this.#scheduler.cancel(feeder);
+      if (group.interrupted !== undefined) this.#scheduler.signal(group, 'INT', group.interrupted);
+    }
+  }
+
+  /**
+   * Whether a program takes what lies in the pipe: the rest is for whoever reads next. Those of the v2 API ask the
+   * cluster first.
+   */
+  #readsInput(argv: readonly string[], env: Readonly<Record<string, string>>): boolean {
+    if (env['ETCDCTL_API'] === '2') return true;
+    const program = this.#programs[argv[0] ?? ''];
+    return program?.reads?.(program.start({ ...this.#start, argv, env, columns: 0 }).state) ?? false;
+  }
+
+  *#follow(child: ChildState, name: string, streams: Streams): Task<number, ProgramWait> {
+    const isReady = (): boolean => child.chunks.length > 0 || child.code !== undefined || child.failure !== undefined;
+    const write = (sink: Sink, data: Bytes): Task<void, ProgramWait> =>
+      writeTo(sink, data, (path, bytes, append) => this.#file({ type: 'write', path, data: bytes, append }));
+    for (;;) {
+      if (!isReady()) yield { type: 'host', wait: { isReady } };
+      for (let chunk = child.chunks.shift(); chunk !== undefined; chunk = child.chunks.shift())
+        yield* write(chunk.stderr ? streams.stderr : streams.stdout, chunk.data);
+      if (child.failure !== undefined) {
+        yield* write(streams.stderr, bytesOfText(`${name}: ${child.failure}\n`));
+        return 126;
+      }
+      if (child.code !== undefined) return child.code;
+    }
+  }
+
+  *#feed(child: number, pipe: Pipe): Task<number, ProgramWait> {
+    for (;;) {
+      if (!pipe.isReadable) yield { type: 'readable', pipe };
+      const data = pipe.take();
+      const end = pipe.isAtEnd;
+      this.#effects.push({ type: 'child-input', child, data: data.length === 0 ? EMPTY_BYTES : data, end });
+      if (end) return 0;
+    }
+  }
+}
+
+/** Running shells by their plain state: only to save running them again. */
+const LIVE = new WeakMap<object, ShellRun>();
+
+/** @param programs those that it can start */
+export function shellProgram(programs: ProgramRegistry): Program {
+  return {
+    start(start) {
+      const state: ShellProgramState = { start, events: [] };
+      const run = new ShellRun(state, programs);
+      LIVE.set(state, run);
+      return { state: asPlain(state), effects: run.take() };
+    },
+    step(plain, event, now) {
+      const old = plain as unknown as ShellProgramState; // what this program returned before
+      if (old.events.length >= EVENTS_MAX) return { state: plain, effects: givingUp('has run for too long') };
+      const run = LIVE.get(old) ?? replay(old, programs);
+      LIVE.delete(old);
+      if (run?.expects(event) !== true)
+        return { state: plain, effects: givingUp('was begun by another version of the playground: start it again') };
+      run.handle(event, now);
+      const state: ShellProgramState = { ...old, events: [...old.events, [now, event]] };
+      LIVE.set(state, run);
+      return { state: asPlain(state), effects: run.take() };
+    },
+  };
+}
+
+const givingUp = (why: string): readonly ProgramEffect[] => [
+  { type: 'stderr', data: utf8(`sh: this script ${why}\n`) },
+  { type: 'exit', code: GIVEN_UP },
+];
+
+/** Undefined if the events do not fit. */
+function replay(state: ShellProgramState, programs: ProgramRegistry): ShellRun | undefined {
+  const run = new ShellRun(state, programs);
+  run.take();
+  for (const [at, event] of state.events) {
+    if (!run.expects(event)) return undefined;
+    run.handle(event, at);
+    run.take();
+  }
+  return run;
+}
+
+/** Names under which the shell's own commands can be started as programs. */
+export const SHELL_PROGRAM_NAMES: readonly string[] = [...Object.keys(TOOLS), 'true', 'false', 'test', '[', 'pwd'];

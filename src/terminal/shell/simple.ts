@@ -1,0 +1,224 @@
+/**
+ * One simple command: its variables, words, redirections, and who runs it: a function, the shell itself, or a program.
+ */
+
+import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import type { Assignment, Command, Word } from 'unbash';
+import { runAlias } from '#terminal/shell/commands/aliases.ts';
+import { OwnHelp } from '#terminal/shell/commands/options.ts';
+import { setOptions } from '#terminal/shell/commands/set-options.ts';
+import { runScript } from '#terminal/shell/commands/traps.ts';
+import { isRedirection } from '#terminal/shell/play-words.ts';
+import { assign, assignedText, DECLARING, declareArrays } from '#terminal/shell/words/assign.ts';
+import { lex } from '#terminal/text/lexer.ts';
+import { resolvePath } from '#terminal/file-request.ts';
+import { findCommand, TOOLS } from '#terminal/shell/commands/command-table.ts';
+import { expandOne, expandWords, specialValue } from '#terminal/shell/words/expand.ts';
+import { complain, print, type Frame } from '#terminal/shell/frame.ts';
+import { afterProblem } from '#terminal/shell/problem.ts';
+import type { ShellCommand } from '#terminal/shell/commands/command.ts';
+import { openRedirects } from '#terminal/shell/redirect.ts';
+import { childShell, environment, exportedFunction, setVariable, variable } from '#terminal/shell/state.ts';
+import { Interrupted, type Task } from '#terminal/shell/task.ts';
+import { textOfBytes } from '#base/bytes.ts';
+
+const NOT_FOUND = 127;
+
+/** Words that are expanded already. */
+export interface Ready {
+  readonly argv: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+}
+
+type CallFunction = <W>(name: string, args: readonly string[], frame: Frame<W>) => Task<number, W>;
+
+export function* runSimple<W>(command: Command | Ready, frame: Frame<W>, callFunction: CallFunction): Task<number, W> {
+  if (!('type' in command)) return yield* dispatch(command.argv, command.env, frame, callFunction);
+  if (command.name?.text === 'play') return yield* runPlay(command, frame);
+  const args = DECLARING.has(command.name?.text ?? '') ? yield* declareArrays(command, frame) : command.args;
+  if (args === undefined) return 0;
+  const { substitutions } = frame.state;
+  const argv = command.name === undefined ? [] : yield* expandWords(frame, [command.name]);
+  for (const argument of args) {
+    // `local a=$(…)` is one word, as any assignment.
+    if (argument.type === 'Assignment' && DECLARING.has(argv[0] ?? ''))
+      argv.push(
+        `${argument.name}=${argument.append === true ? (variable(frame.state, argument.name) ?? '') : ''}${yield* assignedText(argument, frame)}`,
+      );
+    else for (const word of yield* expandWords(frame, [wordOfArgument(argument)])) argv.push(word);
+  }
+  const env: Record<string, string> = {};
+  for (const part of command.prefix) {
+    if (part.type !== 'Assignment') continue;
+    if (argv.length === 0) yield* assign(part, frame);
+    else env[part.name] = yield* withVariables(frame, env, () => assignedText(part, frame));
+  }
+  const opened = yield* openRedirects(command.redirects, frame, argv[0]);
+  let isLasting = false;
+  try {
+    const inner = { ...frame, streams: opened.streams };
+    if (argv.length === 0) return frame.state.substitutions > substitutions ? frame.state.status : 0;
+    if (argv.length === 1 && argv[0] === 'exec') {
+      isLasting = true;
+      frame.state.lasting.set(frame.streams, opened.streams);
+      return 0;
+    }
+    if (frame.state.options.has('x')) yield* complain(frame, `+ ${argv.join(' ')}\n`);
+    const [first = '', ...others] = argv;
+    const alias = command.name?.text === first ? frame.state.aliases.get(first) : undefined;
+    if (alias !== undefined) return yield* withVariables(inner, env, () => runAlias(first, alias, others, inner));
+    return yield* dispatch(argv, env, inner, callFunction);
+  } finally {
+    frame.state.lastWord = argv.at(-1) ?? '';
+    if (!isLasting) yield* opened.close();
+  }
+}
+
+/** `a=b` after the command's name is a word like others. */
+const wordOfArgument = (argument: Word | Assignment): Word =>
+  argument.type === 'Word'
+    ? argument
+    : { type: 'Word', text: argument.text, value: argument.text, pos: argument.pos, end: argument.end, parts: assignmentParts(argument) };
+
+function assignmentParts(argument: Assignment): Word['parts'] {
+  if (argument.value.type !== 'Word') return undefined;
+  const { value } = argument;
+  const head = argument.text.slice(0, argument.text.length - value.text.length);
+  const first = { type: 'Literal', pos: argument.pos, end: value.pos, value: head, text: head } as const;
+  return [first, ...(value.parts ?? [{ type: 'Literal', pos: value.pos, end: value.end, value: value.value, text: value.text } as const])];
+}
+
+/**
+ * `play link etcd-1 > etcd-2`: what follows is read by the command language's own lexer, so that `>` is a word where it
+ * is one.
+ */
+function* runPlay<W>(command: Command, frame: Frame<W>): Task<number, W> {
+  const { play } = frame.state.shared.host;
+  if (play === undefined) throw new CommandProblem('play: only the terminal can play the world');
+  const name = command.args[0] === undefined ? '' : yield* expandOne(frame, wordOfArgument(command.args[0]));
+  const redirects = command.redirects.filter(
+    (each) => each.type !== 'Redirect' || isRedirection(name, each.operator, each.target?.value ?? ''),
+  );
+  const blanked = redirects.reduce((source, { pos, end }) => source.slice(0, pos).padEnd(end) + source.slice(end), frame.source);
+  const text = blanked.slice(command.pos, command.end);
+  const lexed = lex(text, (word) => specialValue(frame, word));
+  if (lexed.type === 'error') throw new CommandProblem(`${lexed.message} (at ${lexed.column})`, 2);
+  const words = lexed.tokens.slice(1).map((t) => (t.type === 'word' ? t : ({ ...t, type: 'word', quoted: false } as const)));
+  const argv = takesFiles(name) ? yield* expandWords(frame, command.args.map(wordOfArgument)) : undefined;
+  const plain = argv?.map((w) => ({ type: 'word', text: w, column: 1, quoted: false }) as const);
+  const opened = yield* openRedirects(redirects, frame);
+  try {
+    return yield* play(plain ?? words, opened.streams);
+  } finally {
+    yield* opened.close();
+  }
+}
+
+/** Commands of `play` whose words the shell expands. */
+const takesFiles = (name: string): boolean => ['script', 'load', 'status', 'help'].includes(name);
+
+function* dispatch<W>(
+  argv: readonly string[],
+  env: Readonly<Record<string, string>>,
+  frame: Frame<W>,
+  callFunction: CallFunction,
+): Task<number, W> {
+  const [word = '', ...args] = argv;
+  if (word === '') throw new CommandProblem(': command not found', NOT_FOUND);
+  if (!frame.state.functions.has(word)) yield* takeExported(word, frame);
+  if (frame.state.functions.has(word)) return yield* withVariables(frame, env, () => callFunction(word, args, frame));
+  // `command NAME` passes over a function of that name, which may be the one that says so.
+  const isDirect = (word === 'command' || word === 'builtin') && /^[^-]/.test(args[0] ?? '');
+  return yield* runCommand(isDirect ? args : argv, env, frame);
+}
+
+function* runCommand<W>([word = '', ...args]: readonly string[], env: Readonly<Record<string, string>>, frame: Frame<W>): Task<number, W> {
+  const name = yield* nameOf(word, frame);
+  if (name === undefined) return yield* runFile(word, args, frame, env);
+  const own = findCommand(name);
+  if (own !== undefined) return yield* withVariables(frame, env, () => ownCommand(own, args, name, frame));
+  return yield* runProgram(name, args, env, frame);
+}
+
+/** A function that a shell above has handed down by `export -f`. */
+function* takeExported<W>(name: string, frame: Frame<W>): Task<void, W> {
+  const text = frame.state.variables.get(exportedFunction(name))?.value;
+  if (text !== undefined) yield* frame.script(text, frame, name);
+}
+
+/**
+ * What goes wrong in a command is said where its errors go; a tool that is no part of a real shell speaks for itself.
+ */
+function* ownCommand<W>(own: ShellCommand, args: readonly string[], name: string, frame: Frame<W>): Task<number, W> {
+  try {
+    return yield* own(frame, args, name);
+  } catch (error) {
+    if (error instanceof OwnHelp) {
+      yield* print(frame, error.message);
+      return 0;
+    }
+    if (!(error instanceof CommandProblem) || !Object.hasOwn(TOOLS, name) || !error.message.startsWith(`${name}: `))
+      return yield* afterProblem(error, frame);
+    yield* complain(frame, `${error.message}\n`);
+    return error.code;
+  }
+}
+
+/** A program's name without its folder; undefined for a script in a file. */
+function* nameOf<W>(word: string, frame: Frame<W>): Task<string | undefined, W> {
+  const bare = word.replace(/\.exe$/, '');
+  if (!word.includes('/')) return bare;
+  const answer = yield* frame.state.shared.host.file({ type: 'list', path: resolvePath(word, frame.state.cwd) });
+  if (answer.type === 'names') return undefined;
+  return bare.slice(bare.lastIndexOf('/') + 1);
+}
+
+/** `./start.sh`. */
+function* runFile<W>(word: string, args: readonly string[], frame: Frame<W>, env: Readonly<Record<string, string>>): Task<number, W> {
+  const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(word, frame.state.cwd) });
+  if (answer.type !== 'data')
+    throw new CommandProblem(`${word}: ${answer.type === 'error' && answer.code === 'EISDIR' ? 'Is a directory' : 'cannot be run'}`, 126);
+  const state = childShell(frame.state);
+  state.args = args;
+  state.name = word;
+  state.isFile = true;
+  for (const [key, value] of Object.entries(env)) setVariable(state, key, value, true);
+  const own = { ...frame, state };
+  const text = textOfBytes(answer.data);
+  const [, program = 'sh', options = ''] = /^#! *(?:\S*\/env +(?:-S +)?)?(\S+)(.*)/.exec(text) ?? [];
+  const words = options.match(/\S+/g) ?? [];
+  if (!program.endsWith('sh')) return yield* frame.command([program, ...words, word, ...args], own);
+  yield* setOptions(own, [...words.filter((option) => !/^(?:-l?|--\w*)$/.test(option)), '--', ...args], 'set');
+  return yield* runScript(own, text, word);
+}
+
+function* withVariables<T, W>(frame: Frame<W>, env: Readonly<Record<string, string>>, run: () => Task<T, W>): Task<T, W> {
+  const before = Object.keys(env).map((name) => [name, frame.state.variables.get(name)] as const);
+  for (const [name, value] of Object.entries(env)) setVariable(frame.state, name, value, true);
+  try {
+    return yield* run();
+  } finally {
+    for (const [name, old] of before) {
+      if (old === undefined) frame.state.variables.delete(name);
+      else frame.state.variables.set(name, old);
+    }
+  }
+}
+
+function* runProgram<W>(name: string, args: readonly string[], env: Readonly<Record<string, string>>, frame: Frame<W>): Task<number, W> {
+  const { state } = frame;
+  const { host } = state.shared;
+  if (!host.programs.includes(name)) {
+    const folders = state.shared.isOfFirstRelease === true ? [] : (env['PATH'] ?? variable(state, 'PATH') ?? '').split(':');
+    for (const folder of folders) {
+      const path = resolvePath(`${folder || '.'}/${name}`, state.cwd);
+      if ((yield* host.file({ type: 'list', path })).type === 'names') return yield* runFile(path, args, frame, env);
+    }
+    yield* complain(frame, `${name}: command not found (\`help\` lists what there is)\n`);
+    return NOT_FOUND;
+  }
+  const command = { argv: [name, ...args], env: environment(state, env), streams: frame.streams, node: state.node };
+  const code = yield* host.run(command, state.group);
+  if (state.group.interrupted !== undefined) throw new Interrupted(state.group.interrupted, code);
+  return code;
+}

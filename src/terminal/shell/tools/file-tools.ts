@@ -1,0 +1,281 @@
+/** Tools that change files: rm, mkdir, rmdir, touch, mktemp. */
+
+import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import {
+  fileFailure,
+  resolvePath,
+  type FileAnswer,
+  type FileErrorCode,
+  type FolderEntry,
+  type PlainFileRequest,
+} from '#terminal/file-request.ts';
+import type { ShellCommand } from '#terminal/shell/commands/command.ts';
+import { readOptions, type Options } from '#terminal/shell/commands/options.ts';
+import { afterProblem } from '#terminal/shell/problem.ts';
+import { environment } from '#terminal/shell/state.ts';
+import { readLine } from '#terminal/shell/streams.ts';
+import { exists } from '#terminal/shell/tools/whole-file.ts';
+import { sentence } from '#terminal/shell/words/file-words.ts';
+import { complain, type Frame, print } from '#terminal/shell/frame.ts';
+import type { Task } from '#terminal/shell/task.ts';
+import { EMPTY_BYTES } from '#base/bytes.ts';
+import { dateOf } from '#terminal/text/date-words.ts';
+
+/** An empty name is no file: `rm -rf "$unset"` must not mean the present folder. */
+export const fullPath = <W>(frame: Frame<W>, name: string): string => (name === '' ? '' : resolvePath(name, frame.state.cwd));
+
+export function* ask<W>(frame: Frame<W>, request: PlainFileRequest): Task<FileAnswer, W> {
+  if (request.path === '' || (request.type === 'rename' && request.to === '')) return fileFailure('ENOENT');
+  return yield* frame.state.shared.host.file(request);
+}
+
+/** Does a request for each name; what fails is said. */
+function* each<W>(
+  frame: Frame<W>,
+  names: readonly string[],
+  act: (path: string) => PlainFileRequest,
+  words: (name: string) => string,
+  forgiven?: FileErrorCode,
+): Task<number, W> {
+  let code = 0;
+  for (const name of names) {
+    const answer = yield* ask(frame, act(fullPath(frame, name)));
+    if (answer.type !== 'error' || answer.code === forgiven) continue;
+    code = 1;
+    yield* complain(frame, `${words(name)}: ${sentence(answer.message)}\n`);
+  }
+  return code;
+}
+
+function* agrees<W>(frame: Frame<W>, question: string): Task<boolean, W> {
+  yield* complain(frame, `${question}? `);
+  return /^y/i.test((yield* readLine(frame.streams.stdin))?.text ?? '');
+}
+
+/** `-i` asks, unless `-f` is given too. */
+export function* isAllowed<W>(frame: Frame<W>, flags: Options['flags'], question: string): Task<boolean, W> {
+  return !flags.has('i') || flags.has('f') || (yield* agrees(frame, question));
+}
+
+const ASKING = new Map([
+  ['--interactive', '-i'],
+  ['--interactive=always', '-i'],
+  ['--interactive=once', '-I'],
+]);
+
+const rm: ShellCommand = function* (frame, args) {
+  const words = args.map((arg) => ASKING.get(arg) ?? arg);
+  const { flags, rest } = readOptions(
+    'rm',
+    words,
+    'rRfiIvd',
+    'recursive=r force=f verbose=v preserve-root one-file-system dir=d no-preserve-root interactive',
+  );
+  if (rest.length === 0 && !flags.has('f')) throw new CommandProblem('rm: missing operand');
+  const recursive = flags.has('r') || flags.has('R');
+  if (flags.has('I') && !flags.has('f') && (recursive || rest.length > 3) && !(yield* agrees(frame, `rm: remove ${rest.join(' ')}`)))
+    return 0;
+  let code = 0;
+  for (const name of rest) {
+    const path = fullPath(frame, name);
+    const there = yield* ask(frame, { type: 'list', path });
+    if (there.type === 'names' && there.folder && !recursive && !flags.has('d')) {
+      code = 1;
+      yield* complain(frame, `rm: cannot remove '${name}': Is a directory\n`);
+    } else if (there.type !== 'names' || (yield* isAllowed(frame, flags, `rm: remove '${name}'`))) {
+      const told = flags.has('v') && there.type === 'names' ? yield* walk(frame, name, true) : [];
+      const failed = yield* each(
+        frame,
+        [name],
+        (p) => ({ type: 'remove', path: p, recursive }),
+        (n) => `rm: cannot remove '${n}'`,
+        flags.has('f') ? 'ENOENT' : undefined,
+      );
+      code = Math.max(code, failed);
+      if (failed === 0) for (const gone of told) yield* print(frame, `removed ${gone.entry.folder ? 'directory ' : ''}'${gone.name}'\n`);
+    }
+  }
+  return code;
+};
+
+/** `a`, `a/b` for `a/b`. */
+const stepsTo = (name: string): readonly string[] => Array.from(name.matchAll(/[^/]+/g), (part) => name.slice(0, part.index) + part[0]);
+
+const rmdir: ShellCommand = (frame, args) => {
+  const { flags, rest } = readOptions('rmdir', args, 'p', 'parents=p ignore-fail-on-non-empty');
+  const names = flags.has('p') ? rest.flatMap((name) => stepsTo(name).toReversed()) : rest;
+  return each(
+    frame,
+    names,
+    (path) => ({ type: 'remove', path, recursive: false }),
+    (n) => `rmdir: failed to remove '${n}'`,
+    flags.has('ignore-fail-on-non-empty') ? 'ENOTEMPTY' : undefined,
+  );
+};
+
+const mkdir: ShellCommand = function* (frame, args) {
+  const { flags, rest } = readOptions('mkdir', args, 'pvm:Z', 'parents=p verbose=v mode=m context=Z');
+  if (rest.length === 0) throw new CommandProblem('mkdir: missing operand');
+  if (flags.has('v')) return yield* makeAloud(frame, rest, flags.has('p'));
+  return yield* each(
+    frame,
+    rest,
+    (path) => ({ type: 'mkdir', path, parents: flags.has('p') }),
+    (n) => `mkdir: cannot create directory '${n}'`,
+  );
+};
+
+/** `mkdir -v` names each folder that it makes. */
+function* makeAloud<W>(frame: Frame<W>, names: readonly string[], parents: boolean): Task<number, W> {
+  let code = 0;
+  for (const name of parents ? names.flatMap(stepsTo) : names) {
+    if (parents && (yield* entryOf(frame, name))?.folder === true) continue;
+    if ((yield* mkdir(frame, ['--', name], 'mkdir')) === 0) yield* print(frame, `mkdir: created directory '${name}'\n`);
+    else code = 1;
+  }
+  return code;
+}
+
+/** What the folder above says of a name: only there a folder has a time. */
+export function* entryOf<W>(frame: Frame<W>, name: string): Task<FolderEntry | undefined, W> {
+  if (frame.state.shared.isOfFirstRelease === true) return undefined;
+  const path = fullPath(frame, name);
+  const above = yield* ask(frame, { type: 'list', path: resolvePath('..', path) });
+  return above.type === 'names' ? above.entries.find((entry) => entry.name === lastName(path)) : undefined;
+}
+
+/** Virtual µs of a date in words. @throws CommandProblem */
+export function timeOf<W>(frame: Frame<W>, tool: string, text: string): number {
+  const { host } = frame.state.shared;
+  const millis = dateOf(text, host.epochMillis() + Math.floor(host.now() / 1000));
+  if (millis === undefined) throw new CommandProblem(`${tool}: invalid date '${text}' (write '2024-01-31 12:00' or '7 days ago')`);
+  return (millis - host.epochMillis()) * 1000;
+}
+
+/** Gives a time to a folder, or to a file that was just written. */
+export function* setTime<W>(frame: Frame<W>, name: string, at: number): Task<void, W> {
+  const entry = yield* entryOf(frame, name);
+  if (entry !== undefined) frame.state.shared.dates.set(fullPath(frame, name), at, entry.folder ? undefined : entry.changedAt);
+}
+
+/** @throws CommandProblem if there is no such file */
+export function* changedAt<W>(frame: Frame<W>, name: string): Task<number, W> {
+  return (yield* walk(frame, name))[0]?.entry.changedAt ?? 0;
+}
+
+const touch: ShellCommand = function* (frame, args) {
+  const { flags, rest } = readOptions('touch', args, 'amct:d:r:f', 'date=d reference=r no-create=c time:');
+  const text =
+    flags.get('d') ??
+    flags
+      .get('t')
+      ?.replace(/^(\d{8})(\d\d)(\d\d)/, '$1 $2:$3')
+      .replace('.', ':');
+  const other = flags.get('r');
+  // No time of access is kept.
+  const isOfAccess = (flags.has('a') || /^[au]/.test(flags.get('time') ?? '')) && !flags.has('m');
+  const at = text !== undefined ? timeOf(frame, 'touch', text) : other === undefined ? undefined : yield* changedAt(frame, other);
+  let code = 0;
+  for (const name of rest) {
+    const entry = yield* entryOf(frame, name);
+    if (entry === undefined ? flags.has('c') : isOfAccess) continue;
+    const isFolder = entry?.folder === true;
+    if (!isFolder)
+      code |= yield* each(
+        frame,
+        [name],
+        (path) => ({ type: 'write', path, data: EMPTY_BYTES, append: true }),
+        (n) => `touch: cannot touch '${n}'`,
+      );
+    if (!isOfAccess && (isFolder || at !== undefined)) yield* setTime(frame, name, at ?? frame.state.shared.host.now());
+  }
+  return code;
+};
+
+export const lastName = (name: string): string => name.replace(/(?<!\/)\/+$/, '').replace(/^.*\//s, '');
+
+export interface Walked {
+  readonly name: string;
+  readonly entry: FolderEntry;
+  readonly depth: number;
+  readonly isEmpty: boolean;
+}
+
+/** Every path below a folder with what it is; folders before what is in them, unless `insideFirst`. */
+export function* walk<W>(frame: Frame<W>, name: string, insideFirst = false, depth = 0): Task<readonly Walked[], W> {
+  const answer = yield* ask(frame, { type: 'list', path: fullPath(frame, name) });
+  if (answer.type !== 'names')
+    throw new CommandProblem(`'${name}': ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`);
+  const own = answer.folder ? { ...(yield* entryOf(frame, name)), bytes: 0 } : (answer.entries[0] ?? { bytes: 0 });
+  const isEmpty = (answer.folder ? answer.entries.length : own.bytes) === 0;
+  const itself = { name, depth, isEmpty, entry: { ...own, name: lastName(name), folder: answer.folder } };
+  const inside: Walked[] = [];
+  if (answer.folder)
+    for (const entry of answer.entries)
+      inside.push(...(yield* walk(frame, `${name.replace(/\/$/, '')}/${entry.name}`, insideFirst, depth + 1)));
+  return insideFirst ? [...inside, itself] : [itself, ...inside];
+}
+
+/** The same for a tool that goes on with its next name: nothing where there is no such file, which is said. */
+export function* walkIfThere<W>(frame: Frame<W>, name: string, insideFirst = false): Task<readonly Walked[], W> {
+  try {
+    return yield* walk(frame, name, insideFirst);
+  } catch (error) {
+    yield* afterProblem(error, frame);
+    return [];
+  }
+}
+
+/** `mktemp`: the next name that is free. */
+const mktemp: ShellCommand = function* (frame, args) {
+  const { flags, rest } = readOptions('mktemp', args, 'dqup:t', 'suffix: directory=d tmpdir');
+  const [template = 'tmp.XXXXXXXXXX'] = rest;
+  const marks = /(?<!X)X{3,}(?=[^X]*$)/.exec(template)?.[0];
+  if (marks === undefined) throw new CommandProblem(`mktemp: too few X's in template '${template}'`);
+  const given = flags.get('p') ?? flags.get('tmpdir') ?? (rest.length === 0 || flags.has('t') ? '' : undefined);
+  const folder = given === '' ? (environment(frame.state, {})['TMPDIR'] ?? '/tmp') : given;
+  for (let number = 1; ; number++) {
+    const name = template.replace(/(?<!X)X{3,}(?=[^X]*$)/, String(number).padStart(marks.length, '0')) + (flags.get('suffix') ?? '');
+    const shown = folder === undefined ? name : `${folder}/${name}`;
+    const path = fullPath(frame, shown);
+    if ((yield* ask(frame, { type: 'list', path })).type !== 'error') continue;
+    const made = flags.has('u')
+      ? undefined
+      : yield* ask(
+          frame,
+          flags.has('d') ? { type: 'mkdir', path, parents: false } : { type: 'write', path, data: EMPTY_BYTES, append: false },
+        );
+    if (made?.type === 'error')
+      throw new CommandProblem(`mktemp: failed to create file via template '${template}': ${sentence(made.message)}`);
+    yield* print(frame, `${shown}\n`);
+    return 0;
+  }
+};
+
+/** `readlink -f` and `realpath`: there are no links, so it is the whole path. */
+const realpath: ShellCommand = function* (frame, args, tool) {
+  const { flags, rest } = readOptions(
+    tool,
+    args,
+    'femnqsLPv',
+    'canonicalize=f canonicalize-missing=m no-symlinks=s canonicalize-existing=e logical=L physical=P quiet=q silent=q ' +
+      'strip=s verbose=v',
+  );
+  if (tool === 'readlink' && !['f', 'e', 'm'].some((letter) => flags.has(letter))) return 1;
+  for (const name of rest) {
+    if (flags.has('e') && !(yield* exists(frame, name))) return 1;
+    yield* print(frame, fullPath(frame, name) + (flags.has('n') ? '' : '\n'));
+  }
+  return 0;
+};
+
+export const FILE_TOOLS: Readonly<Record<string, ShellCommand>> = {
+  rm,
+  rmdir,
+  mkdir,
+  touch,
+  unlink: rm,
+  mktemp,
+  realpath,
+  readlink: realpath,
+};

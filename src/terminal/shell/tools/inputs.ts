@@ -1,0 +1,56 @@
+/** What the text tools read: the named files, `-` and nothing for standard input. */
+
+import { resolvePath } from '#terminal/file-request.ts';
+import { sentence } from '#terminal/shell/words/file-words.ts';
+import { complain, type Frame } from '#terminal/shell/frame.ts';
+import { Pipe } from '#terminal/shell/pipe.ts';
+import { specialFile } from '#terminal/shell/special-files.ts';
+import { readAll } from '#terminal/shell/streams.ts';
+import type { Task } from '#terminal/shell/task.ts';
+import { textOfBytes } from '#base/bytes.ts';
+
+export interface Input {
+  /** As it was written; `-` for standard input. */
+  readonly name: string;
+  readonly pipe: Pipe;
+}
+
+/** Opens them; what cannot be opened is said, and counted. */
+export function* openInputs<W>(
+  frame: Frame<W>,
+  tool: string,
+  files: readonly string[],
+): Task<{ readonly inputs: readonly Input[]; readonly missing: number }, W> {
+  if (files.length === 0) return { inputs: [{ name: '-', pipe: frame.streams.stdin }], missing: 0 };
+  const inputs: Input[] = [];
+  let missing = 0;
+  for (const name of files) {
+    const special = name === '-' ? frame.streams.stdin : specialFile(name, frame);
+    if (special !== undefined) {
+      inputs.push({ name: name === '/dev/stdin' ? '-' : name, pipe: special });
+      continue;
+    }
+    const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(name, frame.state.cwd) });
+    if (answer.type === 'data') inputs.push({ name, pipe: Pipe.of(answer.data) });
+    else {
+      missing++;
+      yield* complain(frame, `${tool}: ${name}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}\n`);
+    }
+  }
+  return { inputs, missing };
+}
+
+/** All lines of a text; a last line without a newline counts. */
+export function linesOf(text: string, end = '\n'): readonly string[] {
+  if (text === '') return [];
+  const lines = text.split(end);
+  if (lines.at(-1) === '') lines.pop();
+  return lines;
+}
+
+/** All lines of all inputs. */
+export function* readLines<W>(inputs: readonly Input[]): Task<readonly string[], W> {
+  const out: string[] = [];
+  for (const { pipe } of inputs) for (const line of linesOf(textOfBytes(yield* readAll(pipe)))) out.push(line);
+  return out;
+}

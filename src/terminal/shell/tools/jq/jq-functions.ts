@@ -1,0 +1,302 @@
+/** The functions of jq. */
+
+import type { JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
+import {
+  combined,
+  contains,
+  described,
+  first,
+  formatted,
+  indexed,
+  isList,
+  isObject,
+  isTrue,
+  JqHalt,
+  JqProblem,
+  JqUnknown,
+  keysOf,
+  kindOf,
+  lengthOf,
+  listOf,
+  numberOf,
+  order,
+  textOf,
+  type Results,
+} from '#terminal/shell/tools/jq/jq-values.ts';
+import { utf8 } from '#base/bytes.ts';
+import { jsonText, JsonProblem, readJsonTexts, type Json } from '#terminal/shell/tools/jq/json-text.ts';
+import { daysUntil, formatDate } from '#terminal/text/dates.ts';
+
+/** Runs a filter, over another value than the present one if it is given. */
+export type Run = (node: JqNode, value?: Json) => Results;
+
+const DEPTH_MAX = 500;
+const RANGE_MAX = 1_000_000;
+
+/** A value and all that is in it. */
+export function* recurse(value: Json, depth: number): Results {
+  if (depth > DEPTH_MAX) throw new JqProblem('nested too deeply');
+  yield value;
+  if (isList(value)) for (const item of value) yield* recurse(item, depth + 1);
+  else if (isObject(value)) for (const item of value.values()) yield* recurse(item, depth + 1);
+}
+
+/** What only values of a kind get past. */
+const KINDS: Readonly<Record<string, readonly string[]>> = {
+  strings: ['string'],
+  numbers: ['number'],
+  booleans: ['boolean'],
+  arrays: ['array'],
+  objects: ['object'],
+  nulls: ['null'],
+  scalars: ['null', 'boolean', 'number', 'string'],
+  iterables: ['array', 'object'],
+};
+
+const SECONDS_MAX = 1e12;
+
+function dateText(seconds: Json, format: string): string {
+  if (!(Math.abs(numberOf(seconds)) < SECONDS_MAX)) throw new JqProblem(`${described(seconds)} is no time`);
+  return formatDate(numberOf(seconds) * 1000, 0, format);
+}
+
+function secondsOf(date: Json): number {
+  const found = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)Z$/.exec(textOf(date));
+  if (found === null) throw new JqProblem(`date "${textOf(date)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`);
+  const [, year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = found.map(Number);
+  return daysUntil(year, month, day) * 86_400 + hour * 3600 + minute * 60 + second;
+}
+
+const PLAIN: Readonly<Record<string, (input: Json) => Json>> = {
+  length: lengthOf,
+  keys: keysOf,
+  keys_unsorted: (v) => (isObject(v) ? [...v.keys()] : keysOf(v)),
+  values: (v) => v,
+  not: (v) => !isTrue(v),
+  type: kindOf,
+  add: (v) => listOf(v).reduce<Json>((sum, x) => combined('+', sum, x), null),
+  tostring: (v) => (typeof v === 'string' ? v : jsonText(v, 0)),
+  tojson: (v) => jsonText(v, 0),
+  ascii_downcase: (v) => textOf(v).replace(/[A-Z]/g, (ch) => ch.toLowerCase()),
+  ascii_upcase: (v) => textOf(v).replace(/[a-z]/g, (ch) => ch.toUpperCase()),
+  reverse: (v) => (typeof v === 'string' ? Array.from(v).toReversed().join('') : listOf(v).toReversed()),
+  abs: (v) => Math.abs(numberOf(v)),
+  fabs: (v) => Math.abs(numberOf(v)),
+  todate: (v) => dateText(v, '%FT%TZ'),
+  todateiso8601: (v) => dateText(v, '%FT%TZ'),
+  fromdate: secondsOf,
+  fromdateiso8601: secondsOf,
+  sqrt: (v) => Math.sqrt(numberOf(v)),
+  trim: (v) => textOf(v).trim(),
+  explode: (v) => Array.from(textOf(v), (ch) => ch.codePointAt(0) ?? 0),
+  implode: (v) => String.fromCodePoint(...listOf(v).map(numberOf)),
+  utf8bytelength: (v) => utf8(textOf(v)).length,
+  transpose: (v) => {
+    const rows = listOf(v).map(listOf);
+    return Array.from({ length: Math.max(0, ...rows.map((row) => row.length)) }, (_, i) => rows.map((row) => row[i] ?? null));
+  },
+  floor: (v) => Math.floor(numberOf(v)),
+  ceil: (v) => Math.ceil(numberOf(v)),
+  round: (v) => Math.sign(numberOf(v)) * Math.round(Math.abs(numberOf(v))),
+  first: (v) => listOf(v)[0] ?? null,
+  last: (v) => listOf(v).at(-1) ?? null,
+  any: (v) => listOf(v).some(isTrue),
+  all: (v) => listOf(v).every(isTrue),
+  flatten: (v) => listOf(v).flatMap((x) => (isList(x) ? listOf(PLAIN['flatten']?.(x) ?? x) : [x])),
+  to_entries: (v) =>
+    (isObject(v) ? [...v] : listOf(v).map((value, i) => [i, value] as const)).map(
+      ([key, value]: readonly [Json, Json]) =>
+        new Map<string, Json>([
+          ['key', key],
+          ['value', value],
+        ]),
+    ),
+  from_entries: (v) =>
+    new Map(
+      listOf(v).map((e) => [
+        textOf(indexed(e, 'key', true) ?? indexed(e, 'name', true) ?? indexed(e, 'Key', true)),
+        indexed(e, 'value', true) ?? indexed(e, 'Value', true),
+      ]),
+    ),
+  tonumber: (v) => {
+    if (typeof v !== 'string') return numberOf(v);
+    if (v.trim() === '' || !Number.isFinite(Number(v))) throw new JqProblem(`${described(v)} cannot be parsed as a number`);
+    return /^-?\d+$/.test(v) && !Number.isSafeInteger(Number(v)) ? BigInt(v) : Number(v);
+  },
+  fromjson: (v) => {
+    try {
+      return readJsonTexts(textOf(v))[0] ?? null;
+    } catch (error) {
+      if (error instanceof JsonProblem) throw new JqProblem(`${error.message} (while parsing '${textOf(v)}')`);
+      throw error;
+    }
+  },
+};
+
+/** `sort_by(f)` and its like: values with the keys that they are ordered by. */
+function keyed(input: Json, by: JqNode | undefined, run: Run): readonly { readonly key: Json; readonly value: Json }[] {
+  const pairs = listOf(input).map((value) => ({ key: by === undefined ? value : [...run(by, value)], value }));
+  return pairs.toSorted((a, b) => order(a.key, b.key));
+}
+
+/** Calls a function by its name. @throws JqProblem */
+export function* called(name: string, args: readonly JqNode[], input: Json, run: Run): Results {
+  const [a, b] = args;
+  if (name.startsWith('@')) {
+    yield formatted(name, input);
+    return;
+  }
+  const plain = Object.hasOwn(PLAIN, name) ? PLAIN[name] : undefined;
+  if (args.length === 0 && plain !== undefined) {
+    if (name !== 'values' || input !== null) yield plain(input);
+    return;
+  }
+  const kinds = Object.hasOwn(KINDS, name) ? KINDS[name] : undefined;
+  if (kinds !== undefined) {
+    if (kinds.includes(kindOf(input))) yield input;
+    return;
+  }
+  const argument = (): Json => (a === undefined ? null : first(run(a)));
+  switch (name) {
+    case 'empty':
+      return;
+    case 'error':
+      throw new JqProblem(formatted('', a === undefined ? input : argument()));
+    case 'select':
+      if (a !== undefined) for (const test of run(a)) if (isTrue(test)) yield input;
+      return;
+    case 'map':
+      yield listOf(input).flatMap((value) => (a === undefined ? [value] : [...run(a, value)]));
+      return;
+    case 'map_values': {
+      const changed = (value: Json): readonly Json[] => (a === undefined ? [value] : [...run(a, value)].slice(0, 1));
+      yield isObject(input)
+        ? new Map([...input].flatMap(([key, old]) => changed(old).map((value) => [key, value] as const)))
+        : listOf(input).flatMap(changed);
+      return;
+    }
+    case 'recurse':
+      yield* recurse(input, 0);
+      return;
+    case 'has':
+      yield isObject(input) ? input.has(textOf(argument())) : input !== null && Number(argument()) < listOf(input).length;
+      return;
+    case 'contains':
+    case 'inside': {
+      const [outer, inner] = name === 'contains' ? [input, argument()] : [argument(), input];
+      yield contains(outer, inner);
+      return;
+    }
+    case 'startswith':
+      yield textOf(input).startsWith(textOf(argument()));
+      return;
+    case 'endswith':
+      yield textOf(input).endsWith(textOf(argument()));
+      return;
+    case 'ltrimstr': {
+      const prefix = argument();
+      yield typeof input === 'string' && typeof prefix === 'string' && input.startsWith(prefix) ? input.slice(prefix.length) : input;
+      return;
+    }
+    case 'rtrimstr': {
+      const suffix = argument();
+      yield typeof input === 'string' && typeof suffix === 'string' && suffix !== '' && input.endsWith(suffix)
+        ? input.slice(0, -suffix.length)
+        : input;
+      return;
+    }
+    case 'strftime':
+      yield dateText(input, textOf(argument()));
+      return;
+    case 'pow':
+      if (b !== undefined) yield numberOf(argument()) ** numberOf(first(run(b)));
+      return;
+    case 'IN':
+      if (a !== undefined) yield (b === undefined ? [input] : [...run(b)]).some((x) => [...run(a)].some((y) => order(x, y) === 0));
+      return;
+    case 'join':
+      yield listOf(input)
+        .map((v) => (v === null ? '' : typeof v === 'string' ? v : jsonText(v, 0)))
+        .join(textOf(argument()));
+      return;
+    case 'sort':
+    case 'sort_by':
+      yield keyed(input, a, run).map(({ value }) => value);
+      return;
+    case 'min_by':
+    case 'min':
+      yield keyed(input, a, run)[0]?.value ?? null;
+      return;
+    case 'max_by':
+    case 'max':
+      yield keyed(input, a, run).at(-1)?.value ?? null;
+      return;
+    case 'unique':
+    case 'unique_by':
+    case 'group_by': {
+      const groups: { readonly key: Json; readonly values: Json[] }[] = [];
+      for (const { key, value } of keyed(input, a, run)) {
+        const last = groups.at(-1);
+        if (last !== undefined && order(last.key, key) === 0) last.values.push(value);
+        else groups.push({ key, values: [value] });
+      }
+      yield groups.map(({ values }) => (name === 'group_by' ? values : (values[0] ?? null)));
+      return;
+    }
+    case 'first':
+      if (a !== undefined) for (const value of run(a)) return void (yield value);
+      return;
+    case 'last':
+      if (a !== undefined) yield* [...run(a)].slice(-1);
+      return;
+    case 'limit': {
+      let left = Number(argument());
+      if (b !== undefined && left > 0)
+        for (const value of run(b)) {
+          yield value;
+          if (--left <= 0) return;
+        }
+      return;
+    }
+    case 'range': {
+      const [from, to] = b === undefined ? [0, Number(argument())] : [Number(argument()), Number(first(run(b)))];
+      const step = args[2] === undefined ? 1 : Number(first(run(args[2])));
+      const count = step === 0 ? 0 : (to - from) / step;
+      if (count > RANGE_MAX) throw new JqProblem(`range makes at most ${RANGE_MAX} numbers here`);
+      for (let n = 0; n < count; n++) yield from + n * step;
+      return;
+    }
+    case 'any':
+    case 'all': {
+      const [values, test] = a !== undefined && b !== undefined ? [[...run(a)], b] : [listOf(input), a];
+      const tests = values.map((value) => test !== undefined && isTrue(first(run(test, value))));
+      yield name === 'any' ? tests.some(Boolean) : tests.every(Boolean);
+      return;
+    }
+    case 'with_entries': {
+      const entries = listOf(PLAIN['to_entries']?.(input) ?? []).flatMap((e) => (a === undefined ? [e] : [...run(a, e)]));
+      yield PLAIN['from_entries']?.(entries) ?? null;
+      return;
+    }
+    case 'index':
+    case 'rindex': {
+      if (isList(input)) {
+        const wantedItem = argument();
+        const row = isList(wantedItem) ? wantedItem : [wantedItem];
+        const places = input.flatMap((_, i) => (order(input.slice(i, i + row.length), row) === 0 ? [i] : []));
+        yield (name === 'index' ? places[0] : places.at(-1)) ?? null;
+        return;
+      }
+      const [text, wanted] = [textOf(input), textOf(argument())];
+      const at = name === 'index' ? text.indexOf(wanted) : text.lastIndexOf(wanted);
+      yield at < 0 ? null : at;
+      return;
+    }
+    case 'halt':
+      throw new JqHalt('', 0);
+    case 'halt_error':
+      throw new JqHalt(typeof input === 'string' ? input : `${jsonText(input, 0)}\n`, numberOf(argument() ?? 5));
+    default:
+      throw new JqUnknown(`${name}/${args.length} is not defined (or not supported here)`);
+  }
+}

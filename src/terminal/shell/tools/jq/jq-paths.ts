@@ -1,0 +1,206 @@
+/** Places in a value: what `=`, `|=`, `+=`, `del` and `paths` of jq work on. */
+
+import type { JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
+import type { Run } from '#terminal/shell/tools/jq/jq-functions.ts';
+import {
+  combined,
+  described,
+  first,
+  indexed,
+  isList,
+  isObject,
+  isTrue,
+  JqProblem,
+  kindOf,
+  order,
+  type Results,
+} from '#terminal/shell/tools/jq/jq-values.ts';
+import type { Json } from '#terminal/shell/tools/jq/json-text.ts';
+
+/** Names and numbers, from the outside in. */
+type Path = readonly (string | number)[];
+/** A place, and what lies there. */
+type Place = readonly [path: Path, value: Json];
+
+const LENGTH_MAX = 100_000;
+
+/** The places that a filter names. @throws JqProblem if it makes values of its own */
+export function* placesOf(node: JqNode, [path, value]: Place, run: Run): Generator<Place, void> {
+  const of = (inner: JqNode, place: Place = [path, value]): Generator<Place, void> => placesOf(inner, place, run);
+  switch (node.type) {
+    case 'identity':
+      yield [path, value];
+      return;
+    case 'index':
+      for (const [outer, from] of of(node.from))
+        for (const at of run(node.at, value)) {
+          if (typeof at !== 'string' && typeof at !== 'number') throw new JqProblem(`Cannot index ${kindOf(from)} with ${kindOf(at)}`);
+          yield [[...outer, at], from === null ? null : indexed(from, at, node.quiet)];
+        }
+      return;
+    case 'iterate':
+      for (const [outer, from] of of(node.from)) yield* inside(outer, from, node.quiet);
+      return;
+    case 'recurse':
+      yield* below([path, value]);
+      return;
+    case 'pipe':
+      for (const place of of(node.left)) yield* of(node.right, place);
+      return;
+    case 'comma':
+      yield* of(node.left);
+      yield* of(node.right);
+      return;
+    case 'alternative': {
+      const found = [...of(node.left)].filter(([, at]) => isTrue(at));
+      yield* found.length > 0 ? found : of(node.right);
+      return;
+    }
+    case 'if':
+      for (const test of run(node.test, value)) yield* of(isTrue(test) ? node.yes : node.no);
+      return;
+    case 'try':
+      try {
+        yield* of(node.body);
+      } catch (error) {
+        if (!(error instanceof JqProblem)) throw error;
+      }
+      return;
+    case 'call': {
+      const found = ofCall(node, [path, value], run);
+      if (found === undefined) break;
+      for (const place of found) yield place;
+      return;
+    }
+    default: // it makes a value of its own
+      break;
+  }
+  throw new JqProblem(`Invalid path expression with result ${described(first(run(node, value)))}`);
+}
+
+/** Functions that name places; undefined for others. */
+function ofCall({ name, args }: Extract<JqNode, { readonly type: 'call' }>, place: Place, run: Run): Iterable<Place> | undefined {
+  const [filter] = args;
+  if (name === 'empty') return [];
+  if (name === 'recurse' && filter === undefined) return below(place);
+  if (name === 'select' && filter !== undefined) return [...run(filter, place[1])].filter(isTrue).map(() => place);
+  if (name === 'first' && filter !== undefined) return [...placesOf(filter, place, run)].slice(0, 1);
+  return undefined;
+}
+
+/** All places of a list or an object. */
+export function* inside(path: Path, value: Json, isQuiet: boolean): Generator<Place, void> {
+  if (isList(value)) for (const [i, item] of value.entries()) yield [[...path, i], item];
+  else if (isObject(value)) for (const [key, item] of value) yield [[...path, key], item];
+  else if (!isQuiet) throw new JqProblem(`Cannot iterate over ${described(value)}`);
+}
+
+function* below(place: Place): Generator<Place, void> {
+  yield place;
+  for (const inner of inside(...place, true)) yield* below(inner);
+}
+
+const valueAt = (value: Json, path: Path): Json => path.reduce<Json>((at, key) => (at === null ? null : indexed(at, key, true)), value);
+
+/** The value with something else at a place; what is missing on the way there is made. */
+function put(value: Json, [key, ...rest]: Path, change: Json): Json {
+  if (key === undefined) return change;
+  if (typeof key === 'string') {
+    if (value !== null && !isObject(value)) throw new JqProblem(`Cannot index ${kindOf(value)} with "${key}"`);
+    return new Map([...(value ?? []), [key, put(value?.get(key) ?? null, rest, change)]]);
+  }
+  if (value !== null && !isList(value)) throw new JqProblem(`Cannot index ${kindOf(value)} with number`);
+  const list = [...(value ?? [])];
+  const at = key < 0 ? list.length + key : key;
+  if (at < 0) throw new JqProblem('Out of bounds negative array index');
+  if (at > LENGTH_MAX) throw new JqProblem('Array index too large');
+  while (list.length < at) list.push(null);
+  list[at] = put(list[at] ?? null, rest, change);
+  return list;
+}
+
+function without(value: Json, [key, ...rest]: Path): Json {
+  if (key === undefined || value === null) return null;
+  if (rest.length > 0) {
+    const inner = indexed(value, key, true);
+    return inner === null ? value : put(value, [key], without(inner, rest));
+  }
+  if (isObject(value)) return new Map([...value].filter(([name]) => name !== key));
+  const at = typeof key === 'number' && key < 0 && isList(value) ? value.length + key : key;
+  return isList(value) ? value.filter((_, i) => i !== at) : value;
+}
+
+/** The last places go first, so that the others stay where they are. */
+const withoutAll = (value: Json, paths: readonly Path[]): Json => paths.toSorted((a, b) => order(b, a)).reduce(without, value);
+
+/** `PLACES operator FILTER`. */
+export function* assigned({ operator, left, right }: Extract<JqNode, { readonly type: 'assign' }>, input: Json, run: Run): Results {
+  const places = [...placesOf(left, [[], input], run)].map(([path]) => path);
+  if (operator === '|=') {
+    const gone: Path[] = [];
+    let value = input;
+    for (const path of places) {
+      const [change] = [...run(right, valueAt(value, path))];
+      if (change === undefined) gone.push(path);
+      else value = put(value, path, change);
+    }
+    yield withoutAll(value, gone);
+    return;
+  }
+  const sign = operator.slice(0, -1);
+  for (const operand of run(right, input))
+    yield places.reduce<Json>((value, path) => {
+      const old = valueAt(value, path);
+      const change = sign === '' ? operand : sign === '//' ? (isTrue(old) ? old : operand) : combined(sign, old, operand);
+      return put(value, path, change);
+    }, input);
+}
+
+/** The functions about places; undefined for another name. */
+export function placeFunction(name: string, args: readonly JqNode[], input: Json, run: Run): Results | undefined {
+  const [a, b] = args;
+  const pathOf = (value: Json): Path =>
+    isList(value) ? value.flatMap((key) => (typeof key === 'string' || typeof key === 'number' ? [key] : [])) : [];
+  switch (`${name}/${args.length}`) {
+    case 'del/1':
+      return one(withoutAll(input, a === undefined ? [] : [...placesOf(a, [[], input], run)].map(([path]) => path)));
+    case 'delpaths/1':
+      return one(withoutAll(input, a === undefined ? [] : [first(run(a))].flatMap((list) => (isList(list) ? list.map(pathOf) : []))));
+    case 'path/1':
+      return a === undefined ? undefined : all([...placesOf(a, [[], input], run)].map(([path]) => path));
+    case 'paths/0':
+      return all([...below([[], input])].flatMap(([path]) => (path.length === 0 ? [] : [path])));
+    case 'paths/1':
+      return all(
+        [...below([[], input])].flatMap(([path, value]) =>
+          path.length > 0 && a !== undefined && isTrue(first(run(a, value))) ? [path] : [],
+        ),
+      );
+    case 'leaf_paths/0':
+      return all([...below([[], input])].flatMap(([path, value]) => (isList(value) || isObject(value) ? [] : [path])));
+    case 'getpath/1':
+      return a === undefined ? undefined : one(valueAt(input, pathOf(first(run(a)))));
+    case 'setpath/2':
+      return a === undefined || b === undefined ? undefined : one(put(input, pathOf(first(run(a))), first(run(b))));
+    case 'walk/1':
+      return a === undefined ? undefined : one(walked(input, a, run));
+    default:
+      return undefined;
+  }
+}
+
+function walked(value: Json, filter: JqNode, run: Run): Json {
+  const inner = isList(value)
+    ? value.map((item) => walked(item, filter, run))
+    : isObject(value)
+      ? new Map([...value].map(([key, item]) => [key, walked(item, filter, run)]))
+      : value;
+  return first(run(filter, inner));
+}
+
+function* one(value: Json): Results {
+  yield value;
+}
+function* all(values: readonly Json[]): Results {
+  yield* values;
+}

@@ -1,0 +1,210 @@
+/** Values of jq: their kinds, order, and what operators and formats make of them. */
+
+import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { base64, fromBase64 } from '#base/text/base64.ts';
+import { jsonText, type Json } from '#terminal/shell/tools/jq/json-text.ts';
+import { fromUtf8, utf8 } from '#base/bytes.ts';
+import { encodeUriBytes } from '#base/text/byte-escapes.ts';
+
+/** An error of the filter, as jq words it. */
+export class JqProblem extends Error {
+  override readonly name = 'JqProblem';
+}
+
+/** A function that is not there. jq finds that before it runs, so `try` and `?` do not hide it. */
+export class JqUnknown extends JqProblem {}
+
+/** `halt` and `halt_error`: no further input is read. The message is all that is said. */
+export class JqHalt extends CommandProblem {}
+
+/** All results of a filter, in order. */
+export type Results = Generator<Json, void>;
+
+export const isList = (value: Json): value is readonly Json[] => Array.isArray(value);
+export const isObject = (value: Json): value is ReadonlyMap<string, Json> => value instanceof Map;
+export const isTrue = (value: Json): boolean => value !== null && value !== false;
+export const first = (results: Results): Json => {
+  for (const value of results) return value;
+  return null;
+};
+
+export function kindOf(value: Json): string {
+  if (value === null) return 'null';
+  if (isList(value)) return 'array';
+  if (isObject(value)) return 'object';
+  return typeof value === 'bigint' ? 'number' : typeof value;
+}
+export const described = (value: Json): string => `${kindOf(value)} (${jsonText(value, 0).slice(0, 40)})`;
+
+export function indexed(from: Json, at: Json, quiet: boolean): Json {
+  if (from === null) return null;
+  if (isList(from)) {
+    if (typeof at === 'number') return from.at(Math.floor(at)) ?? null;
+  } else if (typeof from === 'object' && typeof at === 'string') return from.get(at) ?? null;
+  if (quiet) return null;
+  throw new JqProblem(`Cannot index ${kindOf(from)} with ${typeof at === 'string' ? JSON.stringify(at) : kindOf(at)}`);
+}
+
+export function numberOf(value: Json): number {
+  if (typeof value === 'number') return value;
+  if (typeof value === 'bigint') return Number(value);
+  throw new JqProblem(`${described(value)} is not a number`);
+}
+
+const RANKS = ['null', 'boolean', 'number', 'string', 'array', 'object'];
+
+export function order(a: Json, b: Json): number {
+  const rank = RANKS.indexOf(kindOf(a)) - RANKS.indexOf(kindOf(b));
+  if (rank !== 0) return rank;
+  if (typeof a === 'string' && typeof b === 'string') return a < b ? -1 : a > b ? 1 : 0;
+  if (typeof a === 'boolean' && typeof b === 'boolean') return Number(a) - Number(b);
+  if ((typeof a === 'number' || typeof a === 'bigint') && (typeof b === 'number' || typeof b === 'bigint'))
+    return a < b ? -1 : a > b ? 1 : 0;
+  if (isList(a) && isList(b)) return firstOrder(a, b);
+  if (isObject(a) && isObject(b)) {
+    const valuesOf = (object: ReadonlyMap<string, Json>): readonly Json[] =>
+      [...object].toSorted(([x], [y]) => (x < y ? -1 : 1)).map(([, value]) => value);
+    return firstOrder(keysOf(a), keysOf(b)) || firstOrder(valuesOf(a), valuesOf(b));
+  }
+  return 0;
+}
+
+/** Of two lists: the first items that differ decide, then the lengths. */
+function firstOrder(a: readonly Json[], b: readonly Json[]): number {
+  for (const [i, left] of a.entries()) {
+    const right = b[i];
+    if (right === undefined) return 1;
+    const found = order(left, right);
+    if (found !== 0) return found;
+  }
+  return a.length - b.length;
+}
+
+/** `*` of objects: the right one wins, deep down. */
+function merged(a: ReadonlyMap<string, Json>, b: ReadonlyMap<string, Json>): ReadonlyMap<string, Json> {
+  const out = new Map(a);
+  for (const [key, value] of b) {
+    const old = out.get(key) ?? null;
+    out.set(key, isObject(old) && isObject(value) ? merged(old, value) : value);
+  }
+  return out;
+}
+
+/** Characters that `*` makes of a string. */
+const REPEATED_MAX = 10_000_000;
+
+export function combined(operator: string, a: Json, b: Json): Json {
+  switch (operator) {
+    case '==':
+      return order(a, b) === 0;
+    case '!=':
+      return order(a, b) !== 0;
+    case '<':
+      return order(a, b) < 0;
+    case '<=':
+      return order(a, b) <= 0;
+    case '>':
+      return order(a, b) > 0;
+    case '>=':
+      return order(a, b) >= 0;
+    case '+':
+      if (a === null) return b;
+      if (b === null) return a;
+      if (typeof a === 'string' && typeof b === 'string') return a + b;
+      if (isList(a) && isList(b)) return [...a, ...b];
+      if (isObject(a) && isObject(b)) return new Map([...a, ...b]);
+      if (kindOf(a) !== 'number' || kindOf(b) !== 'number') throw new JqProblem(`${described(a)} and ${described(b)} cannot be added`);
+      return numberOf(a) + numberOf(b);
+    case '-':
+      return isList(a) && isList(b) ? a.filter((x) => !b.some((y) => order(x, y) === 0)) : numberOf(a) - numberOf(b);
+    case '*':
+      if (isObject(a) && isObject(b)) return merged(a, b);
+      if (typeof a === 'string' && kindOf(b) === 'number') {
+        if (a.length * numberOf(b) > REPEATED_MAX) throw new JqProblem('Repeat string result too long');
+        return numberOf(b) <= 0 ? null : a.repeat(Math.max(1, Math.ceil(numberOf(b))));
+      }
+      return numberOf(a) * numberOf(b);
+    case '/':
+      if (typeof a === 'string' && typeof b === 'string') return a.split(b);
+      if (numberOf(b) === 0) throw new JqProblem(`${described(a)} and ${described(b)} cannot be divided because the divisor is zero`);
+      return numberOf(a) / numberOf(b);
+    case '%':
+      return Math.trunc(numberOf(a)) % Math.trunc(numberOf(b));
+    default:
+      throw new JqProblem(`${operator} is not supported here`);
+  }
+}
+
+const HTML: Readonly<Record<string, string>> = { '<': 'lt', '>': 'gt', '&': 'amp', "'": '#39', '"': 'quot' };
+
+export function formatted(format: string, value: Json): string {
+  const text = typeof value === 'string' ? value : jsonText(value, 0);
+  switch (format) {
+    case '':
+    case '@text':
+      return text;
+    case '@json':
+      return jsonText(value, 0);
+    case '@base64':
+      return base64(utf8(text));
+    case '@base64d': {
+      const decoded = fromBase64(text);
+      if (decoded.type !== 'ok') throw new JqProblem(`${described(value)} is not valid base64 data`);
+      return fromUtf8(decoded.bytes);
+    }
+    case '@sh':
+      return (isList(value) ? value : [value])
+        .map((v) => (typeof v === 'string' ? `'${v.replaceAll("'", String.raw`'\''`)}'` : jsonText(v, 0)))
+        .join(' ');
+    case '@html':
+      return text.replace(/[<>&'"]/g, (ch) => `&${HTML[ch] ?? ''};`);
+    case '@uri':
+      return encodeUriBytes(text);
+    case '@csv':
+    case '@tsv':
+      if (!isList(value)) throw new JqProblem(`${described(value)} cannot be formatted, only an array can be`);
+      return value
+        .map((v) =>
+          typeof v === 'string' && format === '@csv'
+            ? `"${v.replaceAll('"', '""')}"`
+            : v === null
+              ? ''
+              : typeof v === 'string'
+                ? v.replace(/[\\\t\n\r]/g, (ch) => JSON.stringify(ch).slice(1, -1))
+                : jsonText(v, 0),
+        )
+        .join(format === '@csv' ? ',' : '\t');
+    default:
+      throw new JqProblem(`${format} is not a valid format`);
+  }
+}
+
+/** The list that a function works on. */
+export function listOf(value: Json): readonly Json[] {
+  if (isList(value)) return value;
+  if (isObject(value)) return [...value.values()];
+  throw new JqProblem(`Cannot iterate over ${described(value)}`);
+}
+export const keysOf = (value: Json): readonly Json[] => {
+  if (isObject(value)) return [...value.keys()].toSorted((a, b) => (a < b ? -1 : 1));
+  return listOf(value).map((_, i) => i);
+};
+export function textOf(value: Json): string {
+  if (typeof value === 'string') return value;
+  throw new JqProblem(`${described(value)} is not a string`);
+}
+
+export function lengthOf(value: Json): number {
+  if (value === null) return 0;
+  if (typeof value === 'string') return Array.from(value).length;
+  if (isList(value)) return value.length;
+  return isObject(value) ? value.size : Math.abs(numberOf(value));
+}
+
+export function contains(outer: Json, inner: Json): boolean {
+  if (typeof outer === 'string' && typeof inner === 'string') return outer.includes(inner);
+  if (isList(outer) && isList(inner)) return inner.every((x) => outer.some((y) => contains(y, x)));
+  if (isObject(outer) && isObject(inner))
+    return [...inner].every(([key, value]) => outer.has(key) && contains(outer.get(key) ?? null, value));
+  return order(outer, inner) === 0;
+}

@@ -1,0 +1,147 @@
+/** The page of a real cluster; no engine runs. Whoever opens it says who answers its questions. */
+
+import { StrictMode, type JSX } from 'react';
+import { createRoot } from 'react-dom/client';
+import type { Conductor, TerminalEvent, Update } from '#protocol/conductor.ts';
+import {
+  ATTACHED_PATH,
+  readWithBytes,
+  textWithBytes,
+  type CopyAnswer,
+  type CopyQuery,
+  type LineAnswer,
+  type LineQuery,
+  type LookQuery,
+  type RealCluster,
+} from '#protocol/attached.ts';
+import type { DataAnswer, DataQuery, DataSource } from '#protocol/data/data.ts';
+import type { Frame } from '#protocol/frame.ts';
+import { createPlayground, type Playground } from '#web/store/playground.ts';
+import { AttachedPage } from '#web/features/remote/AttachedPage.tsx';
+import { realFrame } from '#web/features/remote/real-frame.ts';
+import { realSource } from '#web/features/remote/real-source.ts';
+import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
+import { createFrameTicker } from '#web/shared/hooks/frame-ticker.ts';
+import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
+import { openCopy } from '#web/app/copy-of-cluster.ts';
+import { DARK_SYSTEM, followPage } from '#web/app/follow-page.ts';
+import { localPreferences } from '#web/app/local-preferences.ts';
+import { RealLines } from '#web/app/real-lines.ts';
+import { keptSamples } from '#web/app/seen-samples.ts';
+
+const nothing = { answer: new Promise<never>(() => undefined), end: () => undefined };
+const now = (): number => Math.round(performance.now() * 1000);
+
+const updateOf = (frame: Frame, terminal: readonly TerminalEvent[] = []): Update => ({
+  frame,
+  terminal,
+  feed: [],
+  feedReset: false,
+  notices: [],
+  tape: undefined,
+  branches: undefined,
+  bookmarks: undefined,
+  breakpoints: undefined,
+  stopped: undefined,
+  opened: undefined,
+  lesson: undefined,
+  takeover: undefined,
+});
+
+/** Asks for what the page wants to know. */
+export type AskCluster = (query: LookQuery | CopyQuery | LineQuery | DataQuery) => Promise<unknown>;
+
+/** A page for real clusters. */
+export interface RealPage {
+  readonly render: (content: JSX.Element) => void;
+  /** Shows a cluster. @param home where the playground is */
+  readonly show: (ask: AskCluster, home: string) => void;
+}
+
+export function openRealPage(element: HTMLElement): RealPage {
+  const root = createRoot(element);
+  let execute: Conductor['execute'] = async () => undefined;
+  const conductor: Pick<Conductor, 'execute' | 'interrupt'> = {
+    execute: (terminal, line) => execute(terminal, line),
+    interrupt: async () => undefined,
+  };
+  const playground = createPlayground({
+    conductor: conductor as Conductor, // nothing else on this page asks for a simulated cluster
+    storage: localPreferences(),
+    languages: navigator.languages,
+    prefersDark: DARK_SYSTEM.matches,
+    judgeDrawing: () => nothing,
+    findDecision: () => nothing,
+    judgeHistory: () => nothing,
+    readSnapshot: () => nothing,
+    readIncident: () => nothing,
+    lessons: { names: [], text: async () => undefined },
+    wall: () => performance.now(),
+    copy: async () => false,
+    addressWith: (fragment) => `#${fragment}`,
+    openTab: () => undefined,
+  });
+  const ticker = createFrameTicker(playground.clock);
+  const render = (content: JSX.Element): void =>
+    root.render(
+      <StrictMode>
+        <PlaygroundContext value={{ playground, ticker }}>
+          <ErrorBoundary>{content}</ErrorBoundary>
+        </PlaygroundContext>
+      </StrictMode>,
+    );
+  followPage(playground);
+  return {
+    render,
+    show: (ask, home) => {
+      const page = pageOf(playground, ask);
+      const kept = keptSamples();
+      execute = page.lines.execute;
+      render(
+        <AttachedPage
+          look={page.look}
+          kept={kept}
+          sourceOf={page.sourceOf}
+          agreement={page.lines}
+          copy={page.copy}
+          openCopy={(text) => openCopy(home, text)}
+        />,
+      );
+    },
+  };
+}
+
+/** What the page of one cluster is made with. */
+function pageOf(playground: Playground, ask: AskCluster) {
+  const lines = new RealLines(
+    async (query) => (await ask(query)) as LineAnswer, // the server is of the same build; so below
+    (events) => {
+      const { frame } = playground.store.getState();
+      if (frame !== undefined) playground.actions.receive(updateOf({ ...frame, now: now() }, events));
+    },
+  );
+  let seen: RealCluster | undefined;
+  const look = async (): Promise<RealCluster> => {
+    const cluster = (await ask({ type: 'look' })) as RealCluster; // as above
+    playground.actions.receive(updateOf(realFrame(cluster, now())));
+    seen = cluster;
+    return cluster;
+  };
+  const copy = async (query: CopyQuery): Promise<CopyAnswer> => (await ask(query)) as CopyAnswer; // as above
+  const askData = async (query: DataQuery): Promise<DataAnswer> => (await ask(query)) as DataAnswer; // as above
+  const sourceOf = (mayWrite: boolean): DataSource => realSource(askData, mayWrite, () => seen, now);
+  return { lines, look, copy, sourceOf };
+}
+
+/** The page that `etcd-playground` gives for a cluster: it asks that server alone. */
+export function showAttached(element: HTMLElement, secret: string): void {
+  // The rest of the address gives a copy its client ports.
+  const home = new URL(location.href);
+  home.searchParams.delete('attached');
+  openRealPage(element).show(async (query) => {
+    const response = await fetch(`.${ATTACHED_PATH}?secret=${encodeURIComponent(secret)}`, { method: 'POST', body: textWithBytes(query) });
+    const text = await response.text();
+    if (!response.ok) throw new Error(text);
+    return readWithBytes(text);
+  }, home.pathname + home.search);
+}

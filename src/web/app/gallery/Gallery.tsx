@@ -1,0 +1,19 @@
+/** All drawings side by side: for who works on one of them. The development server shows it at `?gallery`. */
+
+import type { JSX } from 'react';
+import { english } from '#web/i18n/en/messages.ts';
+import { SAMPLE_DRAWINGS } from '#web/app/gallery/drawings.tsx';
+import '#web/features/analysis/incident/incident.css';
+
+export function Gallery(): JSX.Element {
+  return (
+    <main className="gallery">
+      {SAMPLE_DRAWINGS.map(({ name, draw }) => (
+        <figure key={name} className="card">
+          {draw(english)}
+          <figcaption className="quiet">{name}</figcaption>
+        </figure>
+      ))}
+    </main>
+  );
+}

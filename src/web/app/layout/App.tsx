@@ -1,0 +1,280 @@
+/** The page: one screen. */
+
+import { lazy, Suspense, useEffect, useRef, type CSSProperties, type JSX } from 'react';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
+import { Header } from '#web/app/layout/Header.tsx';
+import { HintRow } from '#web/app/layout/HintRow.tsx';
+import { LogCard } from '#web/features/log/LogCard.tsx';
+import { Narrator } from '#web/app/layout/Narrator.tsx';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { Splitter } from '#web/shared/components/Splitter.tsx';
+import { DropPlace } from '#web/features/share/OpenFile.tsx';
+import { StageCard } from '#web/features/cluster/StageCard.tsx';
+import { TapeCard } from '#web/features/timeline/TapeCard.tsx';
+import { WordCard } from '#web/shared/glossary/WordCard.tsx';
+import { useKeyboard } from '#web/shared/commands/use-keyboard.ts';
+import { useSteadyPress } from '#web/shared/hooks/use-steady-press.ts';
+import { NARROW } from '#web/shared/hooks/use-media.ts';
+import { isPanelOpen } from '#web/shared/commands/panels.ts';
+
+const Rail = lazy(async () => ({ default: (await import('#web/app/layout/Rail.tsx')).Rail }));
+const Terminal = lazy(async () => ({ default: (await import('#web/features/terminal/Terminal.tsx')).Terminal }));
+const RequestBar = lazy(async () => ({ default: (await import('#web/features/client/RequestBar.tsx')).RequestBar }));
+const HelpDialog = lazy(async () => ({ default: (await import('#web/app/layout/HelpDialog.tsx')).HelpDialog }));
+const Palette = lazy(async () => ({ default: (await import('#web/features/menus/Palette.tsx')).Palette }));
+const ContextMenu = lazy(async () => ({ default: (await import('#web/features/menus/ContextMenu.tsx')).ContextMenu }));
+const BranchesDialog = lazy(async () => ({ default: (await import('#web/features/timeline/BranchesDialog.tsx')).BranchesDialog }));
+const BreakpointsDialog = lazy(async () => ({ default: (await import('#web/features/timeline/BreakpointsDialog.tsx')).BreakpointsDialog }));
+const CompareDialog = lazy(async () => ({ default: (await import('#web/features/timeline/CompareDialog.tsx')).CompareDialog }));
+const ScenariosDialog = lazy(async () => ({ default: (await import('#web/features/share/ScenariosDialog.tsx')).ScenariosDialog }));
+const AttachDialog = lazy(async () => ({ default: (await import('#web/features/remote/AttachDialog.tsx')).AttachDialog }));
+const SnapshotDialog = lazy(async () => ({ default: (await import('#web/features/share/SnapshotDialog.tsx')).SnapshotDialog }));
+const HistoryDialog = lazy(async () => ({ default: (await import('#web/features/share/HistoryDialog.tsx')).HistoryDialog }));
+const IncidentDialog = lazy(async () => ({ default: (await import('#web/features/analysis/incident/IncidentDialog.tsx')).IncidentDialog }));
+const PossibleDialog = lazy(async () => ({
+  default: (await import('#web/features/analysis/reachability/PossibleDialog.tsx')).PossibleDialog,
+}));
+const DefectsDialog = lazy(async () => ({ default: (await import('#web/features/course/DefectsDialog.tsx')).DefectsDialog }));
+const ShareDialog = lazy(async () => ({ default: (await import('#web/features/share/ShareDialog.tsx')).ShareDialog }));
+const CourseDialog = lazy(async () => ({ default: (await import('#web/features/course/CourseDialog.tsx')).CourseDialog }));
+const SheetDialog = lazy(async () => ({ default: (await import('#web/features/course/SheetDialog.tsx')).SheetDialog }));
+const TakeoverPanel = lazy(async () => ({ default: (await import('#web/features/takeover/TakeoverPanel.tsx')).TakeoverPanel }));
+const LessonPanel = lazy(async () => ({ default: (await import('#web/features/course/LessonPanel.tsx')).LessonPanel }));
+const NewClusterDialog = lazy(async () => ({ default: (await import('#web/app/layout/NewClusterDialog.tsx')).NewClusterDialog }));
+
+/**
+ * The terminal is asked for and not there yet: what is typed meanwhile is for it, and must not be taken for keys of the
+ * page.
+ */
+function KeysWait(): JSX.Element {
+  useEffect(() => {
+    const swallow = (event: KeyboardEvent): void => {
+      if (event.key.length === 1 && !event.ctrlKey && !event.metaKey && !event.altKey) event.stopImmediatePropagation();
+    };
+    window.addEventListener('keydown', swallow, { capture: true });
+    return () => {
+      window.removeEventListener('keydown', swallow, { capture: true });
+    };
+  }, []);
+  return <div className="card" />;
+}
+
+/** The lesson, if there is one. */
+function Lesson(): JSX.Element | undefined {
+  const lesson = useView((state) => state.lesson);
+  return lesson === undefined ? undefined : (
+    <LazyPart className="card" resetKey={lesson.name} fallback={<div className="card" />}>
+      <LessonPanel lesson={lesson} />
+    </LazyPart>
+  );
+}
+
+/** The member that the visitor decides for, if there is one; a lesson that hands one over has it in its own panel. */
+function Taken(): JSX.Element | undefined {
+  const isTaken = useView((state) => state.takeover !== undefined && state.lesson === undefined);
+  return isTaken ? (
+    <LazyPart className="card" fallback={<div className="card" />}>
+      <TakeoverPanel />
+    </LazyPart>
+  ) : undefined;
+}
+
+/** The panels beside the stage, with what resizes them. */
+function Side(): JSX.Element {
+  const words = useWords();
+  const details = useView((state) => isPanelOpen(state, 'details'));
+  const terminal = useView((state) => isPanelOpen(state, 'terminal'));
+  const sizes = useView((state) => state.preferences.sizes);
+  const inLesson = useView((state) => state.lesson !== undefined || state.takeover !== undefined);
+  const ref = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // On a narrow page the panel opens below what is seen. A lesson speaks of the stage, which has to stay.
+    if (!inLesson && window.matchMedia(NARROW).matches) ref.current?.scrollIntoView({ block: 'start' });
+  }, [inLesson]);
+  const both = details && terminal;
+  // A custom property has no place in the type of styles.
+  const style = { '--terminal-height': `${sizes.terminal}px` } as CSSProperties; // as said above
+  return (
+    <div className={sizes.terminal > 0 && both ? 'column side side-sized' : 'column side'} ref={ref} style={style}>
+      <Splitter
+        panel="side"
+        label={words.controls.resize.side}
+        axis="x"
+        least={300}
+        most={() => window.innerWidth * 0.6}
+        measure={() => ref.current?.clientWidth ?? 0}
+      />
+      <Lesson />
+      <Taken />
+      <Suspense fallback={<div className="card" />}>
+        {details && (
+          <ErrorBoundary className="card">
+            <Rail />
+          </ErrorBoundary>
+        )}
+        {both && (
+          <Splitter
+            panel="terminal"
+            label={words.controls.resize.terminal}
+            axis="y"
+            least={140}
+            most={() => (ref.current?.clientHeight ?? 600) - 160}
+            measure={() => ref.current?.querySelector('.terminal')?.clientHeight ?? 0}
+          />
+        )}
+        {terminal && (
+          <LazyPart className="card" fallback={<KeysWait />}>
+            <Terminal />
+          </LazyPart>
+        )}
+      </Suspense>
+    </div>
+  );
+}
+
+function LazyRequestBar(): JSX.Element {
+  return (
+    <LazyPart className="card request-bar" fallback={<div className="card request-bar" />}>
+      <RequestBar />
+    </LazyPart>
+  );
+}
+
+/** The tape. Before a room and inside another page the request form takes its place, so that the ring keeps its own. */
+function Foot(): JSX.Element {
+  return useView((state) => state.preferences.request && state.mode !== 'page') ? <LazyRequestBar /> : <TapeCard />;
+}
+
+/** The log and the request form, below the stage. */
+function Below(): JSX.Element | undefined {
+  const words = useWords();
+  const log = useView((state) => isPanelOpen(state, 'log'));
+  const request = useView((state) => state.preferences.request && state.mode === 'page');
+  if (!log && !request) return undefined;
+  return (
+    <>
+      {log && (
+        <Splitter
+          panel="log"
+          label={words.controls.resize.log}
+          axis="y"
+          least={90}
+          most={() => window.innerHeight * 0.5}
+          measure={() => document.querySelector('.log-card')?.clientHeight ?? 0}
+        />
+      )}
+      <div className="below">
+        {log && (
+          <ErrorBoundary className="card">
+            <LogCard />
+          </ErrorBoundary>
+        )}
+        {request && <LazyRequestBar />}
+      </div>
+    </>
+  );
+}
+
+function FailedDialog({ message }: { readonly message: JSX.Element }): JSX.Element {
+  return <Dialog title={useWords().failedPart.title}>{message}</Dialog>;
+}
+
+/** Stands in for a part that has no place in the layout, and reports its failure as a notice. */
+function FailedOverlay(): undefined {
+  const { setLoadFailed, closeMenu } = useActions();
+  useEffect(() => {
+    setLoadFailed(true);
+    closeMenu();
+  }, [setLoadFailed, closeMenu]);
+}
+
+const inDialog = (message: JSX.Element): JSX.Element => <FailedDialog message={message} />;
+const asNotice = (): JSX.Element => <FailedOverlay />;
+
+function Overlays(): JSX.Element {
+  const dialog = useView((state) => state.dialog);
+  const menu = useView((state) => state.menu !== undefined);
+  return (
+    <>
+      <ErrorBoundary resetKey={dialog} wrap={inDialog}>
+        <Dialogs />
+      </ErrorBoundary>
+      {menu && (
+        <LazyPart wrap={asNotice}>
+          <ContextMenu />
+        </LazyPart>
+      )}
+    </>
+  );
+}
+
+function Dialogs(): JSX.Element {
+  const dialog = useView((state) => state.dialog);
+  const history = useView((state) => state.history);
+  const snapshot = useView((state) => state.snapshot);
+  const incident = useView((state) => state.incident);
+  const compared = useView((state) => state.compared);
+  return (
+    <Suspense>
+      {dialog === 'help' && <HelpDialog />}
+      {(dialog === 'new' || dialog === 'release') && <NewClusterDialog />}
+      {dialog === 'palette' && <Palette />}
+      {dialog === 'breakpoints' && <BreakpointsDialog />}
+      {dialog === 'branches' && <BranchesDialog />}
+      {dialog === 'compare' && compared !== undefined && <CompareDialog key={compared} branch={compared} />}
+      {dialog === 'share' && <ShareDialog />}
+      {dialog === 'attach' && <AttachDialog />}
+      {dialog === 'snapshot' && snapshot !== undefined && <SnapshotDialog snapshot={snapshot} />}
+      {dialog === 'history' && history !== undefined && <HistoryDialog history={history} />}
+      {dialog === 'incident' && incident !== undefined && <IncidentDialog incident={incident} />}
+      {dialog === 'possible' && <PossibleDialog />}
+      {dialog === 'defects' && <DefectsDialog />}
+      {dialog === 'scenarios' && <ScenariosDialog />}
+      {dialog === 'course' && <CourseDialog />}
+      {dialog === 'sheet' && <SheetDialog />}
+    </Suspense>
+  );
+}
+
+export function App(): JSX.Element {
+  useKeyboard();
+  useSteadyPress();
+  const width = useView((state) => state.preferences.sizes.side);
+  const side = useView(
+    (state) =>
+      isPanelOpen(state, 'details') || isPanelOpen(state, 'terminal') || state.lesson !== undefined || state.takeover !== undefined,
+  );
+  // A custom property has no place in the type of styles.
+  const style = (width > 0 ? { '--side-width': `${width}px` } : {}) as CSSProperties; // as said above
+  return (
+    <div className="page" style={style}>
+      <ErrorBoundary className="failed-head">
+        <Header />
+      </ErrorBoundary>
+      <ErrorBoundary wrap={asNotice}>
+        <DropPlace />
+        <Narrator />
+      </ErrorBoundary>
+      <main className={side ? 'work work-with-side' : 'work'}>
+        <div className="column">
+          <ErrorBoundary className="card failed-stage">
+            <StageCard />
+          </ErrorBoundary>
+          <Below />
+        </div>
+        {side && <Side />}
+      </main>
+      <ErrorBoundary className="failed-hints">
+        <HintRow />
+      </ErrorBoundary>
+      <ErrorBoundary className="failed-tape">
+        <Foot />
+      </ErrorBoundary>
+      <Overlays />
+      <ErrorBoundary wrap={asNotice}>
+        <WordCard />
+      </ErrorBoundary>
+    </div>
+  );
+}

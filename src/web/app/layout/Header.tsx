@@ -1,0 +1,99 @@
+/** The page's head: its name, the run, the headline, and what concerns the page itself. */
+
+import type { JSX } from 'react';
+import { phraseText, type Phrase } from '#web/i18n/phrase.ts';
+import { situationOf } from '#web/i18n/situation.ts';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
+import { PhraseText } from '#web/shared/glossary/PhraseText.tsx';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useFittingType } from '#web/shared/hooks/use-fitting-type.ts';
+
+function Headline(): JSX.Element {
+  const words = useWords();
+  const headline = useView((state) => state.frame?.headline);
+  const members = useView((state) => state.frame?.members);
+  const partition = useView((state) => state.frame?.partition);
+  const safety = useView((state) => state.frame?.safety);
+  if (headline === undefined || members === undefined || partition === undefined || safety === undefined)
+    return <p className="headline">{words.loading}</p>;
+  const situation = situationOf({ headline, members, partition, safety });
+  return <Sentence phrase={words.headline(situation)} violated={situation.broken !== undefined} />;
+}
+
+function Sentence({ phrase, violated }: { readonly phrase: Phrase; readonly violated: boolean }): JSX.Element {
+  const text = phraseText(phrase);
+  const ref = useFittingType(text, 'headline-long');
+  return (
+    <p ref={ref} className={violated ? 'headline headline-violated' : 'headline'} role="status" aria-live="off" aria-label={text}>
+      <PhraseText phrase={phrase} />
+    </p>
+  );
+}
+
+/** Inside another page: back to what its author shows, and out to where there is room. */
+function EmbedTools(): JSX.Element {
+  const words = useWords();
+  const { openAgain, openWhole } = useActions();
+  return (
+    <nav className="embed-tools" aria-label={words.name}>
+      {(
+        [
+          ['↺', words.header.openAgain, openAgain],
+          ['↗', words.header.openWhole, openWhole],
+        ] as const
+      ).map(([sign, name, act]) => (
+        <button key={sign} type="button" className="text-button" aria-label={name} title={name} onClick={act}>
+          {sign}
+        </button>
+      ))}
+    </nav>
+  );
+}
+
+export function Header(): JSX.Element {
+  const words = useWords();
+  const run = useView((state) => state.frame?.run);
+  const language = useView((state) => state.language);
+  const theme = useView((state) => state.theme);
+  const mode = useView((state) => state.mode);
+  const { show } = useActions();
+  const other = theme === 'light' ? 'dark' : 'light';
+  return (
+    <header className="page-header">
+      <div className="one-row brand">
+        <h1>{words.name}</h1>
+        {run !== undefined && (
+          <span className="run-summary">
+            {words.run(run.nodes, run.seed)}
+            <button type="button" className="run-release" title={words.otherRelease} onClick={() => show('release')}>
+              {words.release(run.profile)}
+            </button>
+          </span>
+        )}
+      </div>
+      <Headline />
+      <nav className="page-tools" aria-label={words.name}>
+        <CommandButton id="course">{words.lesson.course}</CommandButton>
+        <CommandButton id="share">{words.header.share}</CommandButton>
+        <CommandButton id="room" className="text-button present-button">
+          {words.header.present}
+        </CommandButton>
+        <CommandButton id="language" lang={language === 'en' ? 'zh-CN' : 'en'} aria-label={words.header.languageLabel}>
+          {words.header.language}
+        </CommandButton>
+        <CommandButton id="theme" aria-label={words.header.themeLabel(words.header.theme[other])}>
+          {words.header.theme[other]}
+        </CommandButton>
+        <CommandButton id="help" aria-label={words.header.help}>
+          ?
+        </CommandButton>
+      </nav>
+      {mode === 'embed' && <EmbedTools />}
+      {mode === 'room' && (
+        <CommandButton id="room" className="text-button room-leave" aria-label={words.header.leaveRoom}>
+          ×
+        </CommandButton>
+      )}
+    </header>
+  );
+}

@@ -1,0 +1,147 @@
+/** Over the tape: what was told, or else one hint; and the buttons that open the panels. */
+
+import type { JSX } from 'react';
+import { chooseHint, type Hint } from '#web/app/layout/hint-choice.ts';
+import { Invitation, isInvited, LessonButton } from '#web/features/course/Invitation.tsx';
+import { useActions, usePage, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useNotice } from '#web/app/layout/Notices.tsx';
+import { Explained } from '#web/shared/glossary/Explained.tsx';
+import { bringStageIntoView, isPanelOpen, openPanel, type Panel } from '#web/shared/commands/panels.ts';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
+
+function useHintAction(): (hint: Hint) => void {
+  const { playground } = usePage();
+  const { actions } = playground;
+  const playing = useView((state) => state.frame?.playing ?? false);
+  return ({ id, who }) => {
+    // A hint that opens a panel goes on to that.
+    bringStageIntoView();
+    switch (id) {
+      case 'put':
+        actions.prefer({ request: true });
+        actions.request({ method: 'put', key: 'foo', value: 'bar' }, who);
+        break;
+      case 'kill-leader':
+        actions.toMember('kill', who);
+        break;
+      case 'restart':
+      case 'no-quorum':
+        actions.toMember('restart', who);
+        break;
+      case 'thaw':
+        actions.toMember('thaw', who);
+        break;
+      case 'cut':
+        actions.chooseSides();
+        break;
+      case 'write-minority':
+        actions.prefer({ request: true });
+        actions.setEndpoint(who);
+        actions.request({ method: 'put', key: 'foo', value: 'minority' }, who);
+        break;
+      case 'heal':
+        actions.heal();
+        break;
+      case 'pause':
+        if (playing) actions.playOrPause();
+        break;
+      case 'run':
+        actions.play();
+        break;
+      case 'step':
+        actions.step();
+        break;
+      case 'log':
+        openPanel(playground, 'log');
+        break;
+      case 'quorum-gone':
+      case 'terminal':
+        openPanel(playground, 'terminal');
+        actions.reach('terminal');
+        break;
+      case 'crashed':
+        actions.explain({ type: 'member', name: who });
+        break;
+      case 'free':
+        actions.show('scenarios');
+        break;
+      case 'wait-election':
+        break;
+    }
+  };
+}
+
+function HintText(): JSX.Element {
+  const words = useWords();
+  const members = useView((state) => state.frame?.members);
+  const partition = useView((state) => state.frame?.partition);
+  const headline = useView((state) => state.frame?.headline);
+  const playing = useView((state) => state.frame?.playing ?? false);
+  const waiting = useView((state) => state.requests.some(({ output }) => output.busy));
+  const seen = useView((state) => state.preferences.seen);
+  const needsTime = useView((state) => state.needsTime);
+  const { play } = useActions();
+  const act = useHintAction();
+  if (needsTime) {
+    return (
+      <p className="told hint hint-asks" role="status">
+        <span>{words.transport.needsTime}</span>
+        <button type="button" className="button button-strong" onClick={play}>
+          {words.transport.run}
+        </button>
+      </p>
+    );
+  }
+  if (members === undefined || partition === undefined || headline === undefined) return <p className="told" />;
+  const hint = chooseHint({ members, partition, headline, playing, waiting }, seen);
+  const text = words.hints[hint.id];
+  return (
+    <p className="told hint">
+      <span>
+        <Explained text={text.text(hint.who, hint.others)} />
+      </span>
+      {text.action !== undefined && (
+        // A button of another hint is another button: the focus must not stay on it while its meaning changes.
+        <button
+          key={hint.id}
+          type="button"
+          className="button button-strong"
+          disabled={waiting && (hint.id === 'put' || hint.id === 'write-minority')}
+          onClick={() => {
+            act(hint);
+          }}
+        >
+          {text.action(hint.who)}
+        </button>
+      )}
+    </p>
+  );
+}
+
+function PanelButton({ panel }: { readonly panel: Panel }): JSX.Element {
+  const words = useWords();
+  const isOpen = useView((state) => isPanelOpen(state, panel));
+  return (
+    <CommandButton id={panel} className="button" aria-pressed={isOpen} showsKey>
+      {words.panels[panel]}
+    </CommandButton>
+  );
+}
+
+export function HintRow(): JSX.Element {
+  const words = useWords();
+  const inLesson = useView((state) => state.lesson !== undefined || state.takeover !== undefined);
+  const invited = useView((state) => isInvited(state) && !state.needsTime && state.takeover === undefined);
+  const notice = useNotice();
+  return (
+    <section className="hint-row" aria-label={words.actions.next}>
+      {notice ?? (invited ? <Invitation /> : !inLesson && <HintText />)}
+      <div className="panel-buttons">
+        <LessonButton />
+        <PanelButton panel="log" />
+        <PanelButton panel="details" />
+        <PanelButton panel="terminal" />
+      </div>
+    </section>
+  );
+}

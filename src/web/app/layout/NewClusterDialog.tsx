@@ -1,0 +1,188 @@
+/**
+ * Asks what the new cluster is made of: members and seed; more, for those who open it. The line that it stands for is
+ * shown as it grows.
+ */
+
+import { useEffect, useRef, useState, type SubmitEvent, type JSX } from 'react';
+import { DEFAULT_PROFILE, isFrom, profileOf, type Profile } from '#base/profile.ts';
+import { newLine, type NewClusterInput } from '#web/store/command-lines.ts';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+
+const SIZES = [1, 3, 5, 7] as const;
+/** The default first. */
+const CHOICE: readonly Profile[] = ['3.5', '3.6', '3.4.23'];
+
+/** What is chosen beyond members and seed; each has etcd's default until somebody changes it. */
+interface More {
+  readonly profile: Profile;
+  readonly preVote: boolean;
+  readonly checkQuorum: boolean;
+  readonly enableV2: boolean;
+  readonly async: boolean;
+  readonly snapshotCount: string;
+  readonly latency: string;
+}
+
+/** PreVote is on by default from 3.5. */
+const preVoteOf = (profile: Profile): boolean => isFrom(profile, '3.5');
+const DEFAULTS: More = {
+  profile: '3.5',
+  preVote: true,
+  checkQuorum: true,
+  enableV2: false,
+  async: false,
+  snapshotCount: '',
+  latency: '',
+};
+
+function inputOf(nodes: number, seed: string, more: More): NewClusterInput {
+  const { profile } = more;
+  return {
+    nodes,
+    seed: /^\d{1,15}$/.test(seed) ? Number(seed) : undefined,
+    profile: profile === DEFAULTS.profile ? undefined : profile,
+    preVote: more.preVote === preVoteOf(profile) ? undefined : more.preVote,
+    checkQuorum: more.checkQuorum ? undefined : false,
+    enableV2: more.enableV2 ? true : undefined,
+    storage: more.async ? 'async' : undefined,
+    snapshotCount: /^[1-9]\d{0,8}$/.test(more.snapshotCount) ? Number(more.snapshotCount) : undefined,
+    latency: more.latency.trim() === '' ? undefined : more.latency.trim(),
+  };
+}
+
+interface MoreProps {
+  readonly more: More;
+  readonly change: (part: Partial<More>) => void;
+  /** Somebody came for another release: its choice is open and has the focus. */
+  readonly forRelease: boolean;
+}
+
+function MoreSettings({ more, change, forRelease }: MoreProps): JSX.Element {
+  const words = useWords().newCluster;
+  const release = useRef<HTMLSelectElement>(null);
+  useEffect(() => {
+    // After the dialog, which begins at its first field.
+    if (forRelease) requestAnimationFrame(() => release.current?.focus());
+  }, [forRelease]);
+  const checks: readonly (readonly ['preVote' | 'checkQuorum' | 'enableV2' | 'async', string])[] = [
+    ['preVote', words.preVote],
+    ['checkQuorum', words.checkQuorum],
+    ['enableV2', words.enableV2],
+    ['async', words.async],
+  ];
+  return (
+    <details className="new-cluster-more" open={forRelease}>
+      <summary>{words.more}</summary>
+      <div className="new-cluster-fields">
+        <label className="field field-small">
+          <span>{words.profile}</span>
+          <select
+            ref={release}
+            value={more.profile}
+            onChange={(event) => {
+              const profile = profileOf(event.target.value) ?? DEFAULT_PROFILE;
+              change({ profile, preVote: preVoteOf(profile), ...(isFrom(profile, '3.6') ? { enableV2: false } : {}) });
+            }}
+          >
+            {CHOICE.map((profile) => (
+              <option key={profile}>{profile}</option>
+            ))}
+          </select>
+        </label>
+        <label className="field field-small">
+          <span>{words.snapshotCount}</span>
+          <input
+            className="mono"
+            inputMode="numeric"
+            placeholder={words.snapshotDefault}
+            value={more.snapshotCount}
+            onChange={(event) => change({ snapshotCount: event.target.value })}
+          />
+        </label>
+        <label className="field field-small">
+          <span>{words.latency}</span>
+          <input
+            className="mono"
+            placeholder="2ms..8ms"
+            pattern="\s*\d+(\.\d+)?(us|µs|ms|s)(\.\.\d+(\.\d+)?(us|µs|ms|s))?\s*"
+            value={more.latency}
+            onChange={(event) => change({ latency: event.target.value })}
+          />
+        </label>
+      </div>
+      {checks
+        .filter(([name]) => name !== 'enableV2' || !isFrom(more.profile, '3.6'))
+        .map(([name, text]) => (
+          <label key={name} className="check">
+            <input type="checkbox" checked={more[name]} onChange={(event) => change({ [name]: event.target.checked })} />
+            <span>{text}</span>
+          </label>
+        ))}
+    </details>
+  );
+}
+
+export function NewClusterDialog(): JSX.Element {
+  const words = useWords();
+  const { newRun, show } = useActions();
+  const run = useView((state) => state.frame?.run);
+  const forRelease = useView((state) => state.dialog === 'release');
+  const [nodes, setNodes] = useState<number>(run?.nodes ?? 3);
+  const [seed, setSeed] = useState(String(run?.seed ?? 1));
+  const [more, setMore] = useState(DEFAULTS);
+  const input = inputOf(nodes, seed, more);
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    newRun(input);
+  };
+  return (
+    <Dialog title={words.header.newCluster}>
+      <form className="new-cluster" onSubmit={submit}>
+        <p>{words.actions.newExplained}</p>
+        <fieldset>
+          <legend>{words.actions.membersLabel}</legend>
+          {SIZES.map((size) => (
+            <label key={size} className="check">
+              <input
+                type="radio"
+                name="nodes"
+                checked={nodes === size}
+                onChange={() => {
+                  setNodes(size);
+                }}
+              />
+              <span>{words.actions.size(size)}</span>
+            </label>
+          ))}
+        </fieldset>
+        <label className="field field-small">
+          <span>{words.actions.seed}</span>
+          <input
+            className="mono"
+            inputMode="numeric"
+            pattern="[0-9]{1,15}"
+            value={seed}
+            onChange={(event) => {
+              setSeed(event.target.value);
+            }}
+          />
+        </label>
+        <MoreSettings forRelease={forRelease} more={more} change={(part) => setMore((now) => ({ ...now, ...part }))} />
+        <p className="new-cluster-line">
+          <span className="prompt">$</span>{' '}
+          <code>
+            <CommandLine line={newLine(input)} />
+          </code>
+        </p>
+        <button type="submit" className="button button-strong">
+          {words.actions.start}
+        </button>
+        <button type="button" className="link-button" onClick={() => show('attach')}>
+          {words.controls.commands.attach}
+        </button>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,227 @@
+/**
+ * What concerns storage, links and failures, with the choices that there are: one at a time, in the place of the hint.
+ */
+
+import { useEffect, useMemo, useState, type JSX } from 'react';
+import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
+import type { BadParameter, NoticeState } from '#web/store/state.ts';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+
+function CopyReport({ report }: { readonly report: string }): JSX.Element {
+  const words = useWords();
+  const { copy } = useActions();
+  const [copied, setCopied] = useState(false);
+  const isSensitive = useMemo(() => sensitiveInRunFile(report).length > 0, [report]);
+  return (
+    <button
+      type="button"
+      className="button"
+      onClick={() => {
+        void copy(report).then(setCopied);
+      }}
+    >
+      {copied ? words.notices.copied : isSensitive ? words.notices.copySensitiveReport : words.notices.copyReport}
+    </button>
+  );
+}
+
+/** Who comes back has read it by then, and the hint is there again. */
+const READ_MILLIS = 20_000;
+
+const isGrave = ({ notice: { type } }: NoticeState): boolean =>
+  type === 'stored-run-broken' || type === 'engine-failed' || type === 'bad-link';
+
+function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
+  const words = useWords();
+  const { dismissNotice, startOver, goToBranch, bringBack } = useActions();
+  const { notice, id } = entry;
+  useEffect(() => {
+    if (notice.type !== 'restored') return undefined;
+    const timer = window.setTimeout(() => dismissNotice(id), READ_MILLIS);
+    return () => {
+      window.clearTimeout(timer);
+    };
+  }, [notice, id, dismissNotice]);
+  const grave = isGrave(entry);
+  return (
+    <div className={grave ? 'told notice notice-grave' : 'told notice'} role={grave ? 'alert' : 'status'}>
+      <p>{words.notices.text(notice)}</p>
+      {notice.type === 'stored-run-broken' && (
+        <button
+          type="button"
+          className="button"
+          onClick={() => {
+            startOver(id);
+          }}
+        >
+          {words.notices.startOver}
+        </button>
+      )}
+      {(notice.type === 'branched' || notice.type === 'undone') && (
+        <button
+          type="button"
+          className="button"
+          onClick={() => {
+            dismissNotice(id);
+            // Back to where it was left, not to its end.
+            goToBranch(notice.left, notice.type === 'branched' ? notice.at : undefined);
+          }}
+        >
+          {words.notices.goBackTo(notice.left)}
+        </button>
+      )}
+      {notice.type === 'replaced' && (
+        <button
+          type="button"
+          className="button"
+          onClick={() => {
+            dismissNotice(id);
+            bringBack(notice.left);
+          }}
+        >
+          {words.notices.bringBack(notice.back)}
+        </button>
+      )}
+      {notice.type === 'engine-failed' && <CopyReport report={notice.report} />}
+      {notice.type !== 'stored-run-broken' && (
+        <button
+          type="button"
+          className="text-button"
+          onClick={() => {
+            dismissNotice(id);
+          }}
+        >
+          {words.notices.dismiss}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function ReloadButton(): JSX.Element {
+  return (
+    <button type="button" className="button" onClick={() => window.location.reload()}>
+      {useWords().notices.reload}
+    </button>
+  );
+}
+
+function UpdateBar(): JSX.Element {
+  const words = useWords();
+  const { setUpdateReady } = useActions();
+  return (
+    <div className="told notice" role="status">
+      <p>{words.notices.update}</p>
+      <ReloadButton />
+      <button type="button" className="text-button" onClick={() => setUpdateReady(false)}>
+        {words.notices.dismiss}
+      </button>
+    </div>
+  );
+}
+
+function LoadFailureBar(): JSX.Element {
+  const words = useWords();
+  const { setLoadFailed } = useActions();
+  return (
+    <div className="told notice notice-grave" role="alert">
+      <p>{words.failedPart.notLoaded}</p>
+      <ReloadButton />
+      <button type="button" className="text-button" onClick={() => setLoadFailed(false)}>
+        {words.notices.dismiss}
+      </button>
+    </div>
+  );
+}
+
+/** Characters of a name or value from a link that are shown. */
+const QUOTED_MAX = 60;
+
+function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
+  const words = useWords();
+  const { setBadParameter, show } = useActions();
+  const list = name.endsWith('scenario') ? 'scenarios' : 'course';
+  return (
+    <div className="told notice notice-grave" role="alert">
+      <p>{words.notices.badParameter[problem](name.slice(0, QUOTED_MAX), value.slice(0, QUOTED_MAX))}</p>
+      {problem !== 'port' && (
+        <button
+          type="button"
+          className="button"
+          onClick={() => {
+            setBadParameter(undefined);
+            show(list);
+          }}
+        >
+          {words.notices.browse[list]}
+        </button>
+      )}
+      <button type="button" className="text-button" onClick={() => setBadParameter(undefined)}>
+        {words.notices.dismiss}
+      </button>
+    </div>
+  );
+}
+
+/** Wall time after which a start is long, ms. */
+const LONG_START = 10_000;
+
+/** The cluster has not started for a while. */
+function useLongStart(): boolean {
+  const opening = useView((state) => state.phase === 'opening');
+  const [isLong, setLong] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setLong(true), LONG_START);
+    return () => clearTimeout(timer);
+  }, []);
+  return opening && isLong;
+}
+
+function SlowStart(): JSX.Element {
+  const words = useWords();
+  return (
+    <div className="told notice" role="status">
+      <p>{words.slowStart}</p>
+      <button type="button" className="button" onClick={() => window.location.reload()}>
+        {words.tryAgain}
+      </button>
+    </div>
+  );
+}
+
+/** The gravest first, then the newest; undefined if there is nothing to tell. */
+export function useNotice(): JSX.Element | undefined {
+  const words = useWords();
+  const notices = useView((state) => state.notices);
+  const updateReady = useView((state) => state.updateReady);
+  const unopened = useView((state) => state.unopened);
+  const { dismissUnopened } = useActions();
+  const failure = useView((state) => (state.phase === 'failed' ? state.failure : undefined));
+  const loadFailed = useView((state) => state.loadFailed);
+  const badParameter = useView((state) => state.badParameter);
+  const slow = useLongStart();
+  if (failure !== undefined)
+    return (
+      <div className="told notice notice-grave" role="alert">
+        <p>{words.notices.openFailed(failure)}</p>
+        <ReloadButton />
+        <CopyReport report={failure} />
+      </div>
+    );
+  if (loadFailed) return <LoadFailureBar />;
+  if (unopened !== undefined)
+    return (
+      <div className="told notice notice-grave" role="alert">
+        <p>{words.files.notOpened(unopened.name, unopened.reason)}</p>
+        <button type="button" className="text-button" onClick={dismissUnopened}>
+          {words.notices.dismiss}
+        </button>
+      </div>
+    );
+  if (slow) return <SlowStart />;
+  const grave = notices.findLast(isGrave);
+  if (grave === undefined && badParameter !== undefined) return <BadParameterBar {...badParameter} />;
+  if (grave === undefined && updateReady) return <UpdateBar />;
+  const first = grave ?? notices.at(-1);
+  return first === undefined ? undefined : <NoticeBar key={first.id} entry={first} />;
+}

@@ -1,0 +1,65 @@
+/** Which hint is shown: the one that goes on from where the visitor and the cluster are. */
+
+import type { Frame } from '#protocol/frame.ts';
+import type { HintId } from '#web/i18n/hint-id.ts';
+import type { Milestone } from '#web/store/milestones.ts';
+
+export interface Hint {
+  readonly id: HintId;
+  /** The member that it is about; empty if none. */
+  readonly who: string;
+  /** Who is needed besides. */
+  readonly others: readonly string[];
+}
+
+const hint = (id: HintId, who = '', others: readonly string[] = []): Hint => ({ id, who, others });
+
+interface Seen extends Pick<Frame, 'members' | 'partition' | 'headline' | 'playing'> {
+  /** A request of the form has no answer yet. */
+  readonly waiting: boolean;
+}
+
+/** The first member that runs on the smallest side, if that has no majority and the leader is elsewhere. */
+function minority({ members, partition, headline }: Seen): string | undefined {
+  const smallest = [...partition].sort((a, b) => a.length - b.length)[0] ?? [];
+  if (headline.type !== 'leader' || smallest.includes(headline.leader) || smallest.length * 2 >= members.length) return undefined;
+  return smallest.find((name) => members.some((member) => member.name === name && member.life === 'up'));
+}
+
+/** What would let a majority meet again; undefined if one can. */
+function towardsQuorum({ headline }: Seen): Hint | undefined {
+  if (headline.type !== 'no-leader' || headline.quorumPossible) return undefined;
+  const [first, ...others] = headline.rescue;
+  if (first !== undefined) return hint('no-quorum', first, others);
+  const { remedy } = headline;
+  // No button helps, and no election will come: what is left to do is typed.
+  if (remedy === undefined) return hint('quorum-gone');
+  return remedy.type === 'heal' ? hint('heal') : hint('thaw', remedy.member);
+}
+
+/** @param seen what the visitor has already done. */
+export function chooseHint(frame: Seen, seen: readonly Milestone[]): Hint {
+  const { headline, members } = frame;
+  const first = (life: string): string | undefined => members.find((member) => member.life === life)?.name;
+  const down = members.find(({ life, isLost }) => life === 'dead' && isLost !== true)?.name;
+  const frozen = first('frozen');
+  const crashed = first('crashed');
+  if (crashed !== undefined) return hint('crashed', crashed);
+  const rescue = towardsQuorum(frame);
+  if (rescue !== undefined) return rescue;
+  if (frame.partition.length > 1) {
+    const small = minority(frame);
+    return small !== undefined && (frame.waiting || !seen.includes('minority')) ? hint('write-minority', small) : hint('heal');
+  }
+  // First the others find a new leader: whoever starts the old one now does not see how.
+  if (headline.type !== 'leader') return hint('wait-election');
+  if (down !== undefined) return hint('restart', down);
+  if (frozen !== undefined) return hint('thaw', frozen);
+  if (!seen.includes('put')) return hint('put', headline.leader);
+  if (!seen.includes('log')) return hint('log');
+  if (!seen.includes('kill')) return hint('kill-leader', headline.leader);
+  if (!seen.includes('cut') && members.length > 2) return hint('cut');
+  if (!seen.includes('step')) return hint(frame.playing ? 'pause' : 'step');
+  if (!seen.includes('terminal')) return hint(frame.playing ? 'terminal' : 'run');
+  return hint('free');
+}

@@ -1,0 +1,16 @@
+/** The lessons of the course and their short siblings, each in a file of the site that is loaded when it is wanted. */
+
+import type { LessonFiles } from '#web/store/actions/tools.ts';
+import { isOfCourse } from '#protocol/lesson.ts';
+
+const LOADERS = import.meta.glob<string>('../lesson/{lessons,scenarios,defects,defects/mended}/*.play', {
+  query: '?raw',
+  import: 'default',
+});
+const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1, -'.play'.length);
+const BY_NAME = new Map(Object.entries(LOADERS).map(([path, load]) => [nameOf(path), load]));
+
+export const lessonFiles: LessonFiles = {
+  names: [...BY_NAME.keys()].filter(isOfCourse).sort(),
+  text: async (name) => BY_NAME.get(name)?.(),
+};

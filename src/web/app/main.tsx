@@ -1,0 +1,61 @@
+/** The page's entry: shows what the address asks for. */
+
+import { createRoot } from 'react-dom/client';
+import { languageFor, readPreferences } from '#web/store/saved/preferences.ts';
+import { FailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
+import { wordsOf } from '#web/shared/hooks/playground-context.ts';
+import { engine } from '#web/app/engine.ts';
+import { DARK_SYSTEM } from '#web/app/follow-page.ts';
+import { localPreferences } from '#web/app/local-preferences.ts';
+import { showPlayground } from '#web/app/show-playground.tsx';
+import '#web/app/styles.ts';
+
+/**
+ * A page that the browser keeps for the way back holds its cluster's files and lock, which the same site in the same
+ * tab needs next. So its engine ends as it is left, and whoever comes back finds what a reload finds.
+ */
+function endWhileKept(end: () => void): void {
+  window.addEventListener('pagehide', ({ persisted }) => {
+    if (persisted) end();
+  });
+  window.addEventListener('pageshow', ({ persisted }) => {
+    if (persisted) window.location.reload();
+  });
+}
+
+/** There is no store yet, so the language is read here. */
+function showLoadFailure(root: HTMLElement): void {
+  const words = wordsOf(readPreferences(localPreferences()).language ?? languageFor(navigator.languages)).failedPart;
+  document.documentElement.dataset['theme'] = DARK_SYSTEM.matches ? 'dark' : 'light';
+  createRoot(root).render(<FailureMessage words={words} />);
+}
+
+function main(): void {
+  // An older browser has been told what it would take (public/old-browser.js).
+  if (document.getElementById('old-browser')?.hidden === false) return;
+  const root = document.getElementById('root');
+  if (root === null) throw new Error('index.html has no #root');
+  const parameters = new URLSearchParams(location.search);
+  const attached = parameters.get('attached');
+  if (attached !== null) {
+    engine.close();
+    void import('#web/app/attached.tsx').then(
+      ({ showAttached }) => showAttached(root, attached),
+      () => showLoadFailure(root),
+    );
+    return;
+  }
+  endWhileKept(engine.close);
+  showPlayground(root);
+}
+
+/** The drawings alone, for who works on them: only in development. */
+async function showGallery(): Promise<void> {
+  const { Gallery } = await import('#web/app/gallery/Gallery.tsx');
+  const root = document.getElementById('root');
+  document.documentElement.dataset['theme'] = DARK_SYSTEM.matches ? 'dark' : 'light';
+  if (root !== null) createRoot(root).render(<Gallery />);
+}
+
+if (import.meta.env.DEV && new URLSearchParams(location.search).has('gallery')) void showGallery();
+else main();

@@ -1,0 +1,66 @@
+/**
+ * Lines of etcdctl that clicks on the page of a real cluster stand for. One that changes the cluster waits until
+ * somebody has seen it and agrees.
+ */
+
+import type { LineAnswer, LineQuery } from '#protocol/attached.ts';
+import type { TerminalEvent } from '#protocol/conductor.ts';
+import type { PendingConfirmations } from '#web/features/remote/ConfirmLine.tsx';
+
+/** As after Ctrl-C. */
+const NOT_SENT = 130;
+
+interface Waiting {
+  readonly line: string;
+  readonly answer: (agreed: boolean) => void;
+}
+
+/** Mutable: the lines that wait. */
+export class RealLines implements PendingConfirmations {
+  readonly #ask: (query: LineQuery) => Promise<LineAnswer>;
+  readonly #tell: (events: readonly TerminalEvent[]) => void;
+  readonly #heard = new Set<() => void>();
+  #waiting: readonly Waiting[] = [];
+
+  /** @param tell hears what a line prints, and how it ends */
+  constructor(ask: (query: LineQuery) => Promise<LineAnswer>, tell: (events: readonly TerminalEvent[]) => void) {
+    this.#ask = ask;
+    this.#tell = tell;
+  }
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.#heard.add(listener);
+    return () => this.#heard.delete(listener);
+  };
+
+  readonly line = (): string | undefined => this.#waiting[0]?.line;
+
+  readonly answer = (agreed: boolean): void => {
+    const [first, ...others] = this.#waiting;
+    this.#wait(others);
+    first?.answer(agreed);
+  };
+
+  readonly execute = async (terminal: string, line: string): Promise<void> => {
+    try {
+      let answer = await this.#ask({ type: 'line', line, agreed: false });
+      if (answer.changes) {
+        const agreed = await new Promise<boolean>((resolve) => this.#wait([...this.#waiting, { line, answer: resolve }]));
+        answer = agreed ? await this.#ask({ type: 'line', line, agreed }) : { printed: [], code: NOT_SENT, changes: false };
+      }
+      const output = answer.printed.map((printed) => ({ type: 'output', terminal, ...printed }) as const);
+      this.#tell([...output, { type: 'exit', terminal, code: answer.code }]);
+    } catch (error) {
+      const text = error instanceof Error ? error.message : String(error);
+      this.#tell([
+        { type: 'output', terminal, stderr: true, text },
+        { type: 'exit', terminal, code: 1 },
+      ]);
+    }
+  };
+
+  #wait(waiting: readonly Waiting[]): void {
+    this.#waiting = waiting;
+    for (const listener of this.#heard) listener();
+  }
+}

@@ -1,0 +1,31 @@
+/**
+ * Entry of real.html: a real cluster that the browser asks by itself, reading only. Its content policy is wider than
+ * that of the playground.
+ */
+
+import { readEndpoints } from '#runtime/remote/endpoints.ts';
+import { answerAbout, type Question } from '#runtime/remote/answer.ts';
+import { RealClusterReader } from '#runtime/remote/real-cluster.ts';
+import { DirectPage } from '#web/features/remote/DirectPage.tsx';
+import type { AttachAnswer, AttachQuery } from '#protocol/attached.ts';
+import { askDirectly } from '#web/app/ask-directly.ts';
+import { openRealPage } from '#web/app/attached.tsx';
+import '#web/app/styles.ts';
+
+const HOME = './';
+
+const element = document.getElementById('root');
+if (element === null) throw new Error('real.html has no #root');
+const page = openRealPage(element);
+
+const attach = async ({ endpoints, user, password }: AttachQuery): Promise<AttachAnswer> => {
+  try {
+    const reader = new RealClusterReader(readEndpoints(endpoints), askDirectly, user === '' ? undefined : { name: user, password });
+    page.show((query) => answerAbout(reader, query as Question), HOME); // of the views, only those are open whose questions are answered
+    return { type: 'ok', secret: '' };
+  } catch (error) {
+    return { type: 'error', problem: 'address', detail: error instanceof Error ? error.message : String(error) };
+  }
+};
+
+page.render(<DirectPage origin={location.origin} attach={attach} />);

@@ -1,0 +1,112 @@
+/**
+ * Samples of real clusters in the browser's database, by the addresses that were asked: the tape of their page outlives
+ * a reload. A sample holds what members tell anybody who may read; names, passwords and certificates of users are never
+ * in it.
+ */
+
+import { deleteDB, openDB, type DBSchema, type IDBPDatabase } from 'idb';
+
+import type { RealCluster } from '#protocol/attached.ts';
+import { SAMPLES_MAX, type SampleStore, type Sample } from '#web/features/remote/seen-tape.ts';
+
+/**
+ * Of what is stored: a change of {@link RealCluster} that a reader would stumble over takes a new number, and forgets
+ * the older samples.
+ */
+const FORM = 1;
+const NAME = 'etcd-playground/real-clusters';
+/** Used by earlier releases. Another site on the same origin could have a database of this name. */
+const OLD_NAME = 'real-clusters';
+const STORE = 'samples';
+/** What was seen of a cluster that nobody looks at any more goes after a week. */
+const OLD_MILLIS = 7 * 86_400_000;
+
+interface Stored extends Sample {
+  readonly addresses: string;
+}
+
+interface Samples extends DBSchema {
+  readonly samples: { readonly key: [string, number]; readonly value: Stored; readonly indexes: { readonly at: number } };
+}
+
+/** Returns the samples of an earlier release; undefined if there is no such database or it belongs to another site. */
+async function readOldSamples(): Promise<readonly Stored[] | undefined> {
+  // Opening a database would create it.
+  if (!(await indexedDB.databases()).some(({ name }) => name === OLD_NAME)) return undefined;
+  const old = await openDB<Samples>(OLD_NAME);
+  try {
+    const isOurs = Array.from(old.objectStoreNames).join() === STORE && String(old.transaction(STORE).store.keyPath) === 'addresses,at';
+    return isOurs ? await old.getAll(STORE) : undefined;
+  } finally {
+    old.close();
+  }
+}
+
+async function moveOldSamples(database: IDBPDatabase<Samples>): Promise<void> {
+  const samples = await readOldSamples();
+  if (samples === undefined) return;
+  const { store, done } = database.transaction(STORE, 'readwrite');
+  await Promise.all([...samples.map((sample) => store.put(sample)), done]);
+  await deleteDB(OLD_NAME);
+}
+
+export async function deleteSamples(): Promise<void> {
+  await deleteDB(NAME);
+  if ((await readOldSamples()) !== undefined) await deleteDB(OLD_NAME);
+}
+
+async function open(): Promise<IDBPDatabase<Samples>> {
+  const database = await openDB<Samples>(NAME, FORM, {
+    upgrade: (made) => {
+      for (const name of Array.from(made.objectStoreNames)) made.deleteObjectStore(name);
+      made.createObjectStore(STORE, { keyPath: ['addresses', 'at'] }).createIndex('at', 'at');
+    },
+    blocking: () => database.close(), // a newer page wants another form
+  });
+  // If this fails, the old samples stay where they are until the next visit.
+  await moveOldSamples(database).catch(() => undefined);
+  return database;
+}
+
+const addressesOf = ({ endpoints }: RealCluster): string =>
+  endpoints
+    .map(({ url }) => url)
+    .toSorted()
+    .join();
+
+const samplesOf = (addresses: string): IDBKeyRange => IDBKeyRange.bound([addresses, 0], [addresses, Infinity]);
+
+/** Where the browser refuses, there is nothing from before, and nothing is kept. */
+export function keptSamples(): SampleStore {
+  let database: Promise<IDBPDatabase<Samples>> | undefined;
+  const inDatabase = async <T>(work: (opened: IDBPDatabase<Samples>) => Promise<T>, otherwise: T): Promise<T> => {
+    try {
+      return await work(await (database ??= open()));
+    } catch {
+      return otherwise;
+    }
+  };
+  return {
+    earlier: (cluster) =>
+      inDatabase(async (opened) => {
+        const { store, done } = opened.transaction(STORE, 'readwrite');
+        for (
+          let old = await store.index('at').openCursor(IDBKeyRange.upperBound(Date.now() - OLD_MILLIS));
+          old !== null;
+          old = await old.continue()
+        )
+          await old.delete();
+        const samples = await store.getAll(samplesOf(addressesOf(cluster)));
+        await done;
+        return samples.map(({ at, cluster: seen }) => ({ at, cluster: seen }));
+      }, []),
+    keep: (sample) =>
+      inDatabase(async (opened) => {
+        const { store, done } = opened.transaction(STORE, 'readwrite', { durability: 'relaxed' });
+        const addresses = addressesOf(sample.cluster);
+        await store.put({ ...sample, addresses });
+        if ((await store.count(samplesOf(addresses))) > SAMPLES_MAX) await (await store.openCursor(samplesOf(addresses)))?.delete();
+        await done;
+      }, undefined),
+  };
+}

@@ -1,0 +1,133 @@
+/** Makes the playground of the page's address over a conductor, and draws it. */
+
+import { StrictMode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { DEFAULT_HOST_PORT } from '#base/text/host-ports.ts';
+import { createPlayground } from '#web/store/playground.ts';
+import { App } from '#web/app/layout/App.tsx';
+import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
+import { createFrameTicker, reducedMotion } from '#web/shared/hooks/frame-ticker.ts';
+import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
+import { findDecision } from '#runtime/browser/questions/find-decision.ts';
+import { judgeHistory } from '#runtime/browser/questions/judge-history.ts';
+import { readIncident } from '#runtime/browser/questions/read-incident.ts';
+import { readSnapshot } from '#runtime/browser/questions/read-snapshot.ts';
+import { judgeDrawing } from '#runtime/browser/questions/judge-drawing.ts';
+import { openConductor } from '#runtime/browser/open-conductor.ts';
+import { attachCluster } from '#web/app/attach-cluster.ts';
+import { beginWithCopy } from '#web/app/copy-of-cluster.ts';
+import { engine } from '#web/app/engine.ts';
+import { DARK_SYSTEM, followPage } from '#web/app/follow-page.ts';
+import { followLessonAddress } from '#web/app/lesson-address.ts';
+import { lessonFiles } from '#web/app/lesson-files.ts';
+import { clientPortOf, findBadParameter } from '#web/app/link-parameters.ts';
+import { carryClients } from '#web/app/outside-clients.ts';
+import { localPreferences } from '#web/app/local-preferences.ts';
+import { keepRunInTab, runOfTab } from '#web/app/run-of-tab.ts';
+import { deleteSiteData } from '#web/app/site-data.ts';
+
+/** One for all: a reaction of each playground to the pending promise would keep them in memory. */
+let tellLoss = (_reason: string): void => undefined;
+void engine.lost.then((reason) => tellLoss(reason));
+
+async function copyText(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** The tab is opened while the click still counts: later a browser would take it for an advertisement. */
+function openTab(address: Promise<string>): void {
+  const tab = window.open('about:blank', '_blank');
+  void address.then(
+    (found) => tab?.location.replace(found),
+    () => tab?.close(),
+  );
+}
+
+/** The worker of a question ends with the playground that asked it. */
+function until<A extends readonly unknown[], T extends { readonly end: () => void }>(
+  ended: AbortSignal,
+  ask: (...args: A) => T,
+): (...args: A) => T {
+  return (...args) => {
+    const asked = ask(...args);
+    ended.addEventListener('abort', asked.end);
+    return asked;
+  };
+}
+
+/** Another link in the address ends it and shows another, in the same engine: its code is compiled already. */
+export function showPlayground(place: HTMLElement): void {
+  const shown = new AbortController();
+  const { signal } = shown;
+  const conductor = openConductor(engine, signal);
+  const parameters = new URLSearchParams(location.search);
+  const secret = parameters.get('clients');
+  const clientPort = secret === null ? undefined : (clientPortOf(parameters) ?? DEFAULT_HOST_PORT);
+  const scope = parameters.get('scope') ?? '';
+  const playground = createPlayground({
+    clientPort,
+    conductor,
+    storage: localPreferences(),
+    deleteSiteData: scope === '' ? deleteSiteData : undefined,
+    languages: navigator.languages,
+    prefersDark: DARK_SYSTEM.matches,
+    judgeDrawing: until(signal, judgeDrawing),
+    findDecision: until(signal, findDecision),
+    judgeHistory: until(signal, judgeHistory),
+    readSnapshot: until(signal, readSnapshot),
+    attach: secret === null ? undefined : (query) => attachCluster(secret, query),
+    readIncident: until(signal, readIncident),
+    lessons: lessonFiles,
+    wall: () => performance.now(),
+    copy: copyText,
+    addressWith: (fragment) => `${location.origin}${location.pathname}#${fragment}`,
+    openTab,
+  });
+  const embedded = parameters.has('embed');
+  if (embedded) playground.actions.setMode('embed');
+  followPage(playground, { signal });
+  const context = { playground, ticker: createFrameTicker(playground.clock, signal) };
+  const root = createRoot(place);
+  root.render(
+    <StrictMode>
+      <PlaygroundContext value={context}>
+        <ErrorBoundary>
+          <App />
+        </ErrorBoundary>
+      </PlaygroundContext>
+    </StrictMode>,
+  );
+  tellLoss = playground.actions.fail;
+  const linked = location.hash.slice(1);
+  const fragment = embedded ? linked : (runOfTab() ?? linked);
+  if (!embedded) keepRunInTab(playground, signal);
+  beginWithCopy(playground);
+  playground.actions.open({ fragment, scope, forgets: embedded });
+  const motion = reducedMotion();
+  if (motion.matches) playground.actions.setReducedMotion(true);
+  motion.addEventListener('change', ({ matches }) => playground.actions.setReducedMotion(matches), { signal });
+  playground.actions.setBadParameter(findBadParameter(location));
+  followLessonAddress(playground);
+  const hasClients = secret === null ? () => false : carryClients(conductor, secret, clientPort);
+  const update = (): void => playground.actions.setUpdateReady(true);
+  // The script that keeps the site may have found it before this one ran.
+  if (document.documentElement.dataset['update'] === 'ready') update();
+  window.addEventListener('site-update', update, { signal });
+  // Programs outside talk to the cluster from another window.
+  const tellVisible = (): void => playground.actions.setVisible(document.visibilityState === 'visible' || hasClients());
+  document.addEventListener('visibilitychange', tellVisible, { signal });
+  const openLink = (): void => {
+    const { phase, updateReady, loadFailed } = playground.store.getState();
+    shown.abort();
+    // The engine may be lost, still opening its storage, outdated, incomplete, or connected to client ports.
+    if (phase !== 'ready' || updateReady || loadFailed || secret !== null) return location.reload();
+    root.unmount();
+    showPlayground(place);
+  };
+  window.addEventListener('hashchange', openLink, { signal });
+}

@@ -1,0 +1,27 @@
+/**
+ * Deletes the data that the playground keeps besides the run. Other sites may share the origin, as all of an owner's
+ * GitHub Pages do, and so may another deployment of the playground.
+ */
+
+import { deleteSamples } from '#web/app/seen-samples.ts';
+
+/** Applies the same rule of ownership as the service worker in tools/vite/offline.ts. */
+async function deleteCaches(): Promise<void> {
+  for (const name of await caches.keys()) {
+    if (!name.startsWith('etcd-playground-')) continue;
+    const cache = await caches.open(name);
+    if ((await cache.match('./offline.js')) !== undefined || (await cache.keys()).length === 0) await caches.delete(name);
+  }
+}
+
+/** A worker that stayed registered would not fill its cache again until the next release. */
+async function unregisterWorker(): Promise<void> {
+  const registration = await navigator.serviceWorker.getRegistration();
+  // The registration that matches may be that of a site further up the path.
+  if (registration?.scope === new URL('./', location.href).href) await registration.unregister();
+}
+
+/** Never rejects: a browser that refuses one of these APIs has stored nothing in it. */
+export async function deleteSiteData(): Promise<void> {
+  await Promise.allSettled([deleteCaches(), unregisterWorker(), deleteSamples()]);
+}

@@ -1,0 +1,11 @@
+/** The styles that all pages begin with; what is loaded later brings its own. */
+
+import '#web/shared/styles/tokens.css';
+import '#web/shared/styles/base.css';
+import '#web/shared/styles/layout.css';
+import '#web/shared/styles/parts.css';
+import '#web/shared/styles/drawing.css';
+import '#web/shared/styles/controls.css';
+import '#web/shared/styles/terminal.css';
+import '#web/shared/styles/room.css';
+import '#web/shared/styles/presenting.css';

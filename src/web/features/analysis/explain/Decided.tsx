@@ -1,0 +1,166 @@
+/** "When was it decided?": the button that asks, and the answer. The curve is drawn over the tape. */
+
+import { useEffect, useRef, type JSX } from 'react';
+import type { AskedOutcome, DecidedAnswer, DecidedStep } from '#protocol/why/decided.ts';
+import { chineseDecided } from '#web/i18n/zh-CN/learning/decided.ts';
+import { englishDecided } from '#web/i18n/en/learning/decided.ts';
+import { instantText } from '#web/i18n/measure.ts';
+import { useInspectWords } from '#web/shared/text/inspect-words.ts';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { worthReading } from '#web/features/analysis/explain/worth-reading.ts';
+import '#web/features/analysis/explain/decided.css';
+import { TableHead } from '#web/shared/components/TableHead.tsx';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+
+type Decided = Extract<DecidedAnswer, { readonly type: 'decided' }>;
+
+/** From there on nearly every replay ends so. */
+const NEARLY_ALL = 0.75;
+
+const useDecidedWords = (): typeof englishDecided => (useView((state) => state.language) === 'zh' ? chineseDecided : englishDecided);
+
+/** @param at when it came to this, about (virtual µs) */
+export function AskDecided({ asked, at }: { readonly asked: AskedOutcome; readonly at: number }): JSX.Element {
+  const words = useDecidedWords();
+  const { askDecided } = useActions();
+  return (
+    <button type="button" className="button ask-decided" onClick={() => askDecided(asked, at)}>
+      {words.ask}
+    </button>
+  );
+}
+
+/** What happened there: the commands, or else what the feed tells of it. */
+function Step({ step }: { readonly step: DecidedStep }): JSX.Element {
+  const words = useDecidedWords();
+  const all = useWords();
+  const { seek } = useActions();
+  const feed = useView((state) => state.feed);
+  const { before, at, from, to, commands } = step;
+  const facts = commands.length > 0 ? [] : worthReading(feed.filter((item) => item.at > before && item.at <= at));
+  return (
+    <li>
+      <p>
+        <strong>{commands.length > 0 ? words.byCommand(at) : words.byChance(at)}</strong>{' '}
+        {commands.map((line) => (
+          <code key={line}>
+            <CommandLine line={line} />
+          </code>
+        ))}
+        {all.clauses(
+          facts.map((item) => {
+            const { actor, text } = all.fact(item);
+            return `${actor}${all.space(actor, text)}${text}`;
+          }),
+        )}
+      </p>
+      <p>{words.likely(from, to)}</p>
+      {commands.length === 0 && <p className="quiet">{words.drawn}</p>}
+      <button type="button" className="button" onClick={() => seek(before)}>
+        {words.before} <span className="quiet">{instantText(before)} s</span>
+      </button>
+    </li>
+  );
+}
+
+function Curves({ curves }: Pick<Decided, 'curves'>): JSX.Element {
+  const words = useDecidedWords();
+  return (
+    <>
+      <ul className="decided-key">
+        {curves.map(({ line }) => (
+          <li key={line}>
+            <svg width={26} height={8} aria-hidden>
+              <path className={`decided-line decided-${line}`} d="M1 4H25" />
+            </svg>{' '}
+            {words.lines[line]}
+          </li>
+        ))}
+      </ul>
+      {curves.map(({ line, points }) => (
+        <div key={line} className="visually-hidden">
+          <table>
+            <caption>{words.lines[line]}</caption>
+            <TableHead columns={[words.columns.at, words.columns.share]} />
+            <tbody>
+              {points.map(({ at, yes, of }) => (
+                <tr key={at}>
+                  <th scope="row">{instantText(at)} s</th>
+                  <td>
+                    {yes}/{of}
+                  </td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </div>
+      ))}
+    </>
+  );
+}
+
+function Found({ answer }: { readonly answer: Decided }): JSX.Element {
+  const words = useDecidedWords();
+  const { curves, steps, replays } = answer;
+  const [first] = curves[0]?.points ?? [];
+  const isOld = first !== undefined && first.yes / first.of >= NEARLY_ALL;
+  return (
+    <>
+      {steps.length === 0 && <p>{isOld ? words.beginning(first.at) : words.gradually}</p>}
+      <ol className="decided-steps">
+        {steps.map((step) => (
+          <Step key={step.at} step={step} />
+        ))}
+      </ol>
+      <p className="quiet">{words.replays(replays)}</p>
+      <Curves curves={curves} />
+    </>
+  );
+}
+
+/**
+ * The answer, as long as somebody asks.
+ * @param isOfLesson a lesson that sends the learner to ask has it beside its text, and no other panel
+ */
+export function DecidedPanel({ isOfLesson = false }: { readonly isOfLesson?: boolean }): JSX.Element | undefined {
+  const words = useDecidedWords();
+  const { property } = useInspectWords().safety;
+  const { leaveDecided } = useActions();
+  const decided = useView((state) => state.decided);
+  const ref = useRef<HTMLElement>(null);
+  const answered = decided?.answer;
+  const isAsked = decided !== undefined;
+  useEffect(() => {
+    // It stands below the reasons, and what one waits for is to be seen.
+    if (isAsked) ref.current?.scrollIntoView({ block: 'nearest' });
+  }, [isAsked, answered]);
+  const isHere = useView((state) => (state.lesson?.decided !== undefined) === isOfLesson);
+  if (decided === undefined || !isHere) return undefined;
+  const { asked, part, answer } = decided;
+  return (
+    <section ref={ref} className="decided" aria-label={words.ask} aria-busy={answer === undefined}>
+      <header>
+        <h2>{words.outcome(asked, (name) => property(name).name)}</h2>
+        {answer !== undefined && (
+          <button type="button" className="icon-button" aria-label={words.close} title={words.close} onClick={leaveDecided}>
+            ×
+          </button>
+        )}
+      </header>
+      <div role="status">
+        {answer === undefined && <p>{words.working}</p>}
+        {answer?.type === 'decided' && <Found answer={answer} />}
+        {answer?.type === 'absent' && <p>{words.absent}</p>}
+        {answer?.type === 'failed' && <p>{words.failed(answer.detail)}</p>}
+      </div>
+      {answer === undefined && (
+        <div className="decided-wait">
+          <progress value={part} aria-label={words.working} />
+          <button type="button" className="button" onClick={leaveDecided}>
+            {words.cancel}
+          </button>
+        </div>
+      )}
+    </section>
+  );
+}

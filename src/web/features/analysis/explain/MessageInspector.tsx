@@ -1,0 +1,40 @@
+/** A message on its way: all its fields in plain words, and what can be done to it. Each button is a line. */
+
+import type { JSX } from 'react';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useInspectWords } from '#web/shared/text/inspect-words.ts';
+import { messageFaults } from '#web/features/menus/network-menu.ts';
+
+export function MessageInspector(): JSX.Element | undefined {
+  const all = useWords();
+  const words = useInspectWords().message;
+  const { say } = useActions();
+  const message = useView((state) => {
+    const { selected } = state;
+    return selected?.type === 'message' ? state.frame?.messages.find(({ id }) => id === selected.id) : undefined;
+  });
+  if (message === undefined) return undefined;
+  const faults = messageFaults(message, all);
+  return (
+    <section className="inspector" aria-label={words.title}>
+      <p className="quiet">{words.sent(message.sentAt, message.arrivesAt)}</p>
+      <dl className="facts">
+        {message.fields.map(([name, value]) => (
+          <div key={name}>
+            <dt title={name}>{words.field(name)}</dt>
+            <dd className="mono">{value}</dd>
+          </div>
+        ))}
+      </dl>
+      {faults.length > 0 && (
+        <div className="member-actions" role="group" aria-label={words.actions}>
+          {faults.map(({ id, text, line }) => (
+            <button key={id} type="button" className="button" title={line} onClick={() => say(line)}>
+              {text}
+            </button>
+          ))}
+        </div>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,163 @@
+/**
+ * The answer to "why" for what is selected: the question, the reasons, and how it came to this. Choosing a reason goes
+ * to its event.
+ */
+
+import type { JSX } from 'react';
+import type { Selection } from '#protocol/selection.ts';
+import type { WhyAnswer as Answer, WhyReason } from '#protocol/why/why.ts';
+import { instantText } from '#web/i18n/measure.ts';
+import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { usePointing } from '#web/shared/hooks/use-pointing.ts';
+import { Unbroken } from '#web/shared/components/Unbroken.tsx';
+import { useAnswer } from '#web/shared/hooks/use-answer.ts';
+import { askedOutcome, outcomeAt } from '#web/features/analysis/explain/asked-outcome.ts';
+import { AskDecided } from '#web/features/analysis/explain/Decided.tsx';
+import { useWhyWords } from '#web/features/analysis/explain/why-words.ts';
+import '#web/features/member/inspector.css';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+
+/** What choosing a reason selects. */
+function selectionOf({ fact, event, at }: WhyReason): Selection | undefined {
+  if (event === 0 || at === undefined) return undefined;
+  return fact.type === 'message' ? { type: 'message', id: event } : { type: 'event', id: event, at };
+}
+
+function Text({ reason }: { readonly reason: WhyReason }): JSX.Element {
+  const { text, code, rule } = useWhyWords().reason(reason.fact);
+  return (
+    <>
+      <Unbroken text={text} />
+      {code !== undefined && (
+        <>
+          {' '}
+          <code>
+            <CommandLine line={code} />
+          </code>
+        </>
+      )}
+      {rule !== undefined && <small>{rule}</small>}
+    </>
+  );
+}
+
+/** A reason with the instant of which it speaks, if that is not the one that is shown. */
+function Reason({ reason }: { readonly reason: WhyReason }): JSX.Element {
+  const why = useWhyWords();
+  return (
+    <>
+      {reason.of !== undefined && <span className="reason-time">{why.asOf(`${instantText(reason.of)} s`)} </span>}
+      <ReasonText reason={reason} />
+    </>
+  );
+}
+
+/** What it says; one that is about an event is a button that goes there. */
+function ReasonText({ reason }: { readonly reason: WhyReason }): JSX.Element {
+  const { select, seek } = useActions();
+  const why = useWhyWords();
+  const selection = selectionOf(reason);
+  const pointing = usePointing(selection);
+  const { at } = reason;
+  if (selection === undefined || at === undefined) {
+    return (
+      <span className="reason-text">
+        <Text reason={reason} />
+      </span>
+    );
+  }
+  return (
+    <button
+      type="button"
+      className="reason-text reason-link"
+      title={why.goThere(`${instantText(at)} s`)}
+      onClick={() => {
+        select(selection);
+        seek(at);
+      }}
+      {...pointing}
+      onFocus={pointing.onPointerEnter}
+      onBlur={pointing.onPointerLeave}
+    >
+      <Text reason={reason} />
+    </button>
+  );
+}
+
+function Reasons({ answer }: { readonly answer: Answer }): JSX.Element {
+  const why = useWhyWords();
+  if (answer.question.type === 'forgotten') return <p className="empty">{why.forgotten}</p>;
+  if (answer.reasons.length === 0 && answer.chain.length === 0) return <p className="empty">{why.noReasons}</p>;
+  return (
+    <>
+      {answer.reasons.length > 0 && (
+        <ul className="reasons">
+          {answer.reasons.map((reason, place) => (
+            <li key={place}>
+              <Reason reason={reason} />
+            </li>
+          ))}
+        </ul>
+      )}
+      {answer.chain.length > 0 && (
+        <details className="chain" open={answer.reasons.length === 0}>
+          <summary>{why.chain}</summary>
+          <ol>
+            {answer.chain.map((reason, place) => (
+              <li key={place}>
+                <span className="event-time">{reason.at === undefined ? '' : instantText(reason.at)}</span>
+                <Reason reason={reason} />
+              </li>
+            ))}
+          </ol>
+        </details>
+      )}
+    </>
+  );
+}
+
+const keyOf = (selection: Selection | undefined): string => (selection === undefined ? '' : JSON.stringify(selection));
+
+export function WhyAnswer(): JSX.Element {
+  const why = useWhyWords();
+  const { explainer, letGo, seek } = useActions();
+  const selected = useView((state) => state.selected);
+  const answer = useAnswer(keyOf(selected), () => explainer.why(selected));
+  const tape = useView((state) => state.tape);
+  const now = useView(({ frame }) => frame?.now ?? 0);
+  const isAsked = useView((state) => state.decided !== undefined);
+  const asked = answer && askedOutcome(answer, selected, tape);
+  return (
+    <section className="why-answer" aria-label={why.title} aria-busy={answer === undefined}>
+      {answer !== undefined && (
+        <>
+          <header>
+            <h2>
+              <Unbroken text={why.question(answer.question)} />
+            </h2>
+            {selected?.type === 'event' && (
+              <button
+                type="button"
+                className="link-button mono"
+                title={why.goThere(`${instantText(selected.at)} s`)}
+                onClick={() => {
+                  seek(selected.at);
+                }}
+              >
+                {instantText(selected.at)}
+              </button>
+            )}
+            {selected !== undefined && (
+              <button type="button" className="icon-button" aria-label={why.letGo} title={`${why.letGo} (Esc)`} onClick={letGo}>
+                ×
+              </button>
+            )}
+          </header>
+          <Reasons answer={answer} />
+          {asked !== undefined && !isAsked && <AskDecided asked={asked} at={outcomeAt(answer, now)} />}
+          {selected === undefined && <p className="quiet why-hint">{why.nothingSelected}</p>}
+        </>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,20 @@
+/** Why what is selected is as it is, and below it what happened. */
+
+import type { JSX } from 'react';
+import { DecidedPanel } from '#web/features/analysis/explain/Decided.tsx';
+import { EventFeed } from '#web/features/analysis/explain/EventFeed.tsx';
+import { MessageInspector } from '#web/features/analysis/explain/MessageInspector.tsx';
+import { RequestLife } from '#web/features/analysis/explain/RequestLife.tsx';
+import { WhyAnswer } from '#web/features/analysis/explain/WhyAnswer.tsx';
+
+export function WhyTab(): JSX.Element {
+  return (
+    <div className="why">
+      <WhyAnswer />
+      <DecidedPanel />
+      <MessageInspector />
+      <RequestLife />
+      <EventFeed />
+    </div>
+  );
+}

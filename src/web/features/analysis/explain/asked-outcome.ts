@@ -1,0 +1,40 @@
+/**
+ * The outcome that a "why" is about, if it is one of which one can ask when it was decided; and when it came to that,
+ * about.
+ */
+
+import type { AskedOutcome } from '#protocol/why/decided.ts';
+import type { TapeItem } from '#protocol/feed.ts';
+import type { Selection } from '#protocol/selection.ts';
+import type { WhyAnswer } from '#protocol/why/why.ts';
+
+export function askedOutcome(
+  { question }: Pick<WhyAnswer, 'question'>,
+  selected: Selection | undefined,
+  tape: readonly TapeItem[],
+): AskedOutcome | undefined {
+  switch (question.type) {
+    case 'leads':
+      return { type: 'leader', member: question.leader, term: question.term };
+    case 'member':
+      return question.state === 'leader' ? { type: 'leader', member: question.member, term: question.term } : undefined;
+    case 'term': {
+      const led = tape.find((item) => item.type === 'term' && item.term === question.term);
+      return led?.type === 'term' && led.leader !== undefined ? { type: 'leader', member: led.leader, term: led.term } : undefined;
+    }
+    case 'entry':
+      if (selected?.type !== 'entry' || (question.state !== 'committed' && question.state !== 'gone')) return undefined;
+      return { type: 'entry', index: selected.index, term: selected.term, fate: question.state === 'gone' ? 'lost' : 'kept' };
+    case 'request':
+      if (selected?.type !== 'request' || (question.state !== 'failed' && question.state !== 'given-up')) return undefined;
+      return { type: 'request', id: selected.id, label: question.label };
+    default:
+      return undefined;
+  }
+}
+
+/** Virtual µs of the newest thing that the answer speaks of, `now` if it speaks of none. */
+export const outcomeAt = ({ reasons, chain }: WhyAnswer, now: number): number => {
+  const times = [...reasons, ...chain].flatMap(({ at }) => at ?? []);
+  return times.length === 0 ? now : Math.max(...times);
+};

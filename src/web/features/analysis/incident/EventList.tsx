@@ -1,0 +1,73 @@
+/** What happened in sentences, each with the lines of the logs that say so. */
+
+import { useEffect, useRef, type JSX } from 'react';
+import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
+import type { Quotes } from '#analysis/incident/log/quote-lines.ts';
+import { timeText } from '#analysis/incident/log/time.ts';
+import type { englishIncident } from '#analysis/incident/messages/en.ts';
+import { QuotedLines } from '#web/features/analysis/incident/QuotedLines.tsx';
+
+interface EventListProps {
+  readonly incident: Incident;
+  readonly quotes: Quotes;
+  readonly words: typeof englishIncident;
+  /** Its lines are open. */
+  readonly chosen: number | undefined;
+  readonly onChoose: (event: number | undefined) => void;
+}
+
+interface EntryProps extends Omit<EventListProps, 'chosen' | 'onChoose'> {
+  readonly event: IncidentEvent;
+  readonly isOpen: boolean;
+  readonly onToggle: (isOpen: boolean) => void;
+}
+
+function Entry({ event, incident, quotes, words, isOpen, onToggle }: EntryProps): JSX.Element {
+  const ref = useRef<HTMLDetailsElement>(null);
+  useEffect(() => {
+    // It may have been chosen in the drawing.
+    if (isOpen) ref.current?.scrollIntoView({ block: 'nearest' });
+  }, [isOpen]);
+  const { at, from, isSuggested, lines } = event;
+  // A day in front where the logs have several.
+  const time = timeText(at).slice(timeText(incident.from).slice(0, 10) === timeText(incident.to).slice(0, 10) ? 11 : 5, 23);
+  return (
+    <li className={isSuggested ? 'incident-event incident-event-doubt' : 'incident-event'}>
+      <details ref={ref} open={isOpen}>
+        <summary
+          onClick={(click) => {
+            click.preventDefault();
+            onToggle(!isOpen);
+          }}
+        >
+          <time>{time.replace('T', ' ')}</time>
+          <span>
+            {isSuggested && <em>{words.page.suggested}</em>} {words.event(event)}
+            {from === -Infinity && <small> ({words.page.earlier})</small>}
+          </span>
+          <small className="incident-count">{lines.length === 0 ? words.page.noLines : words.page.lines(lines.length)}</small>
+        </summary>
+        {isOpen && <QuotedLines lines={lines} incident={incident} quotes={quotes} />}
+      </details>
+    </li>
+  );
+}
+
+export function EventList({ chosen, onChoose, ...all }: EventListProps): JSX.Element {
+  return (
+    <section className="incident-events">
+      <h3>{all.words.page.events}</h3>
+      <ol>
+        {all.incident.events.map((event, at) => (
+          <Entry
+            key={`${event.what} ${event.member} ${event.at}`}
+            {...all}
+            event={event}
+            isOpen={chosen === at}
+            onToggle={(isOpen) => onChoose(isOpen ? at : undefined)}
+          />
+        ))}
+      </ol>
+    </section>
+  );
+}

@@ -1,0 +1,104 @@
+/** Why the leaders changed, with advice, and what remains in doubt. */
+
+import { useState, type JSX } from 'react';
+import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
+import type { LineRef } from '#analysis/incident/log/members.ts';
+import type { Quotes } from '#analysis/incident/log/quote-lines.ts';
+import { timeText } from '#analysis/incident/log/time.ts';
+import { doubtsOf, electionText } from '#analysis/incident/messages/doubts.ts';
+import type { englishIncident } from '#analysis/incident/messages/en.ts';
+import { QuotedLines } from '#web/features/analysis/incident/QuotedLines.tsx';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+
+/** A sentence in which what stands between backquotes is to be typed or looked up as it is. */
+function Sentence({ text }: { readonly text: string }): JSX.Element {
+  return (
+    <>
+      {text.split('`').map((part, at) =>
+        at % 2 === 1 ? (
+          <code key={at}>
+            <CommandLine line={part} />
+          </code>
+        ) : (
+          part
+        ),
+      )}
+    </>
+  );
+}
+
+interface ExplanationProps {
+  readonly incident: Incident;
+  readonly quotes: Quotes;
+  readonly words: typeof englishIncident;
+}
+
+function Proof({ words, ...quoted }: ExplanationProps & { readonly lines: readonly LineRef[] }): JSX.Element {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary className="quiet">{words.page.lines(quoted.lines.length)}</summary>
+      {isOpen && <QuotedLines {...quoted} />}
+    </details>
+  );
+}
+
+export function Explanation({ incident, quotes, words }: ExplanationProps): JSX.Element {
+  const toldAt = (event: IncidentEvent): string => `${timeText(event.at).slice(11, 23)} ${words.event(event)}`;
+  const doubts = [
+    ...incident.events.filter(({ isSuggested }) => isSuggested).map((event) => words.page.onlySuggested(toldAt(event))),
+    ...doubtsOf(incident, words, toldAt),
+  ];
+  const lost = incident.elections.filter(({ outcome }) => outcome !== 'won');
+  const told = [
+    ...incident.successions.map(({ at, leader, term, cause, isSuggested, lines }) => ({
+      at,
+      lines,
+      head: words.succession(leader, term),
+      why: `${isSuggested ? words.likely : ''}${words.cause(cause)}`,
+      advice: words.advice(cause.type),
+    })),
+    ...lost.map((election) => ({
+      at: election.from,
+      lines: election.lines,
+      head: electionText(election, words),
+      why: undefined,
+      advice: undefined,
+    })),
+  ].toSorted((a, b) => a.at - b.at);
+  return (
+    <section className="incident-why">
+      <h3>{words.page.why}</h3>
+      <ol>
+        {told.map(({ at, head, why, advice, lines }) => (
+          <li key={`${at} ${head}`}>
+            <p>
+              <time>{timeText(at).slice(11, 23)}</time> {why === undefined ? head : <strong>{head}</strong>}
+            </p>
+            {why !== undefined && (
+              <p>
+                <Sentence text={why} />
+              </p>
+            )}
+            {advice !== undefined && (
+              <p className="quiet">
+                <Sentence text={words.advised + advice} />
+              </p>
+            )}
+            <Proof lines={lines} incident={incident} quotes={quotes} words={words} />
+          </li>
+        ))}
+      </ol>
+      <h3>{words.page.doubts}</h3>
+      {doubts.length === 0 ? (
+        <p>{words.page.noDoubts}</p>
+      ) : (
+        <ul>
+          {doubts.map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,167 @@
+/** Logs of real members that somebody brought: what happened, beside the cluster that runs. */
+
+import { useMemo, useRef, useState, type JSX } from 'react';
+import type { Incident } from '#analysis/incident/incident.ts';
+import { partBegins, partOf, playedPart } from '#analysis/incident/parts.ts';
+import { SEEDS, writeScenario } from '#analysis/incident/scenario.ts';
+import { timeText } from '#analysis/incident/log/time.ts';
+import { chineseIncident } from '#analysis/incident/messages/zh.ts';
+import { englishIncident } from '#analysis/incident/messages/en.ts';
+import type { IncidentState } from '#web/store/state.ts';
+import { IncidentDrawing } from '#web/features/analysis/incident/drawing/IncidentDrawing.tsx';
+import { INCIDENT, incidentScene } from '#web/features/analysis/incident/drawing/incident-scene.ts';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { EventList } from '#web/features/analysis/incident/EventList.tsx';
+import { Explanation } from '#web/features/analysis/incident/Explanation.tsx';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { FileInput } from '#web/shared/components/FileInput.tsx';
+import { useSize } from '#web/shared/hooks/use-size.ts';
+import '#web/shared/styles/share.css';
+import '#web/features/analysis/incident/incident.css';
+
+type Words = typeof englishIncident;
+
+/** The first scenario that can be played is opened: another member may be faster by chance. */
+function* scenariosOf(incident: Incident, words: Words): Generator<string> {
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const written = writeScenario(incident, seed, words.notes);
+    if (written.type === 'ok') yield written.text;
+  }
+}
+
+interface PartProps {
+  readonly incident: Incident;
+  readonly words: Words;
+}
+
+interface LanesProps extends PartProps {
+  readonly chosen: number | undefined;
+  readonly onChoose: (event: number) => void;
+}
+
+function Lanes({ incident, words, chosen, onChoose }: LanesProps): JSX.Element {
+  const [ref, size] = useSize<HTMLDivElement>();
+  const scene = useMemo(() => incidentScene(incident, 8, Math.max(240, size.width), chosen), [incident, size.width, chosen]);
+  const titleOf = (at: number): string => {
+    const event = incident.events[at];
+    return event === undefined ? '' : `${timeText(event.at).slice(11, 23)} ${words.event(event)}`;
+  };
+  return (
+    <>
+      <div className="incident-lanes">
+        <ul className="incident-names" style={{ paddingBlockStart: INCIDENT.terms }} aria-hidden>
+          {scene.lanes.map(({ member, hasLog }) => (
+            <li key={member} style={{ height: INCIDENT.lane }}>
+              <span title={member}>{member}</span>
+              {!hasLog && <small>{words.page.noLog}</small>}
+            </li>
+          ))}
+        </ul>
+        <div ref={ref} className="incident-scroll">
+          <IncidentDrawing scene={scene} words={words} titleOf={titleOf} onChoose={onChoose} />
+        </div>
+      </div>
+      {size.width > 0 && scene.width > size.width + 1 && <p className="quiet">{words.page.scrolls}</p>}
+      {scene.lanes.some(({ ranges }) => ranges.length > 0) && <p className="quiet">{words.page.rangeMeans}</p>}
+    </>
+  );
+}
+
+function Play({ incident, words }: PartProps): JSX.Element {
+  const { playFirst } = useActions();
+  const [said, setSaid] = useState('');
+  const play = async (): Promise<void> => {
+    const first = writeScenario(incident, 1, words.notes);
+    if (first.type === 'error') return setSaid(words.page.notPlayed(words.noScenario(first.reason)));
+    setSaid(words.page.playing);
+    const failure = await playFirst('incident.play', scenariosOf(incident, words));
+    setSaid(failure === undefined ? '' : words.page.notPlayed(words.noScenario({ type: 'otherwise', seeds: SEEDS, failure })));
+  };
+  return (
+    <>
+      <button type="button" className="button button-strong" disabled={said === words.page.playing} onClick={() => void play()}>
+        {words.page.play}
+      </button>
+      <span className="incident-said" role="status">
+        {said}
+      </span>
+    </>
+  );
+}
+
+function PartChoice({ incident, words, onChoose }: PartProps & { readonly onChoose: (part: number) => void }): JSX.Element | undefined {
+  const begins = useMemo(() => partBegins(incident), [incident]);
+  if (begins.length < 2) return undefined;
+  return (
+    <label className="field-row">
+      {words.page.parts(incident.events.length)}{' '}
+      <select onChange={({ target }) => onChoose(target.selectedIndex)}>
+        {begins.map((at) => (
+          <option key={at}>{timeText(at).slice(0, 19).replace('T', ' ')}</option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+function Told({ answer, words }: { readonly answer: NonNullable<IncidentState['answer']>; readonly words: Words }): JSX.Element {
+  const page = useWords();
+  const { incident: whole, quotes, passedOver } = answer;
+  const [part, setPart] = useState(0);
+  const incident = useMemo(() => partOf(whole, part), [whole, part]);
+  const played = useMemo(() => playedPart(whole, part), [whole, part]);
+  const [chosen, setChosen] = useState<number>();
+  const [isExplained, setExplained] = useState(false);
+  const input = useRef<HTMLInputElement>(null);
+  const isDoubted = incident.events.some(({ isSuggested }) => isSuggested);
+  return (
+    <>
+      <p className="quiet">{words.page.span(timeText(incident.from).slice(0, 10), incident.lanes.length)}</p>
+      <PartChoice
+        incident={whole}
+        words={words}
+        onChoose={(next) => {
+          setPart(next);
+          setChosen(undefined);
+        }}
+      />
+      <Lanes incident={incident} words={words} chosen={chosen} onChoose={setChosen} />
+      {isDoubted && <p className="quiet">{words.page.suggestedMeans}</p>}
+      {passedOver.length > 0 && <p className="quiet">{words.page.passedOver(passedOver)}</p>}
+      <div className="share-row">
+        <Play key={part} incident={played} words={words} />
+        <button type="button" className="button" aria-expanded={isExplained} onClick={() => setExplained(!isExplained)}>
+          {words.page.explain}
+        </button>
+        <button type="button" className="button" onClick={() => input.current?.click()}>
+          {words.page.add}
+        </button>
+        <FileInput input={input} label={page.share.openFile} />
+      </div>
+      {isExplained && <Explanation incident={incident} quotes={quotes} words={words} />}
+      <EventList incident={incident} quotes={quotes} words={words} chosen={chosen} onChoose={setChosen} />
+    </>
+  );
+}
+
+export function IncidentDialog({ incident }: { readonly incident: IncidentState }): JSX.Element {
+  const words = useView(({ language }) => language) === 'zh' ? chineseIncident : englishIncident;
+  const { show } = useActions();
+  const { files, part, answer } = incident;
+  return (
+    <Dialog title={words.page.title(files.map(({ name }) => name))} isTall isWide>
+      <p className="quiet">{words.page.private}</p>
+      {answer === undefined ? (
+        <div className="share-row">
+          <span role="status">{words.page.reading}</span>
+          <progress value={part} aria-label={words.page.reading} />
+          <button type="button" className="button" onClick={() => show(undefined)}>
+            {words.page.cancel}
+          </button>
+        </div>
+      ) : (
+        <Told answer={answer} words={words} />
+      )}
+    </Dialog>
+  );
+}

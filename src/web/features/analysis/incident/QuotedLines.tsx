@@ -1,0 +1,27 @@
+/** Lines of the logs as they stand there, each with its file and number. */
+
+import type { JSX } from 'react';
+import type { Incident } from '#analysis/incident/incident.ts';
+import type { LineRef } from '#analysis/incident/log/members.ts';
+import { lineKey, type Quotes } from '#analysis/incident/log/quote-lines.ts';
+
+interface QuotedLinesProps {
+  readonly lines: readonly LineRef[];
+  readonly incident: Incident;
+  readonly quotes: Quotes;
+}
+
+export function QuotedLines({ lines, incident, quotes }: QuotedLinesProps): JSX.Element {
+  return (
+    <ol className="incident-quotes">
+      {lines.map((ref) => (
+        <li key={lineKey(ref)}>
+          <b>
+            {incident.files[ref.file]?.name}:{ref.line}
+          </b>{' '}
+          <code>{quotes[lineKey(ref)]}</code>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,61 @@
+/** The time axis of an incident: to scale, but for long times in which nothing happened, which are cut short. */
+
+import { firstFrom } from '#analysis/incident/record.ts';
+import { round } from '#web/shared/drawing/point.ts';
+
+export interface IncidentGap {
+  readonly x: number;
+  readonly width: number;
+  /** Milliseconds. */
+  readonly length: number;
+}
+
+export interface IncidentAxis {
+  readonly width: number;
+  readonly x: (at: number) => number;
+  readonly gaps: readonly IncidentGap[];
+}
+
+/** Milliseconds in which nothing happens that are drawn as they are, and what a longer time takes. */
+const QUIET = 12_000;
+const CUT_TO = 3000;
+/** A quiet time begins and ends so long after and before what happens. */
+const MARGIN = 1500;
+/** Px that a second takes at least, so that an election is seen; and px of the longest drawing. */
+const SECOND = 22;
+const WIDTH_MAX = 12_000;
+
+/**
+ * @param instants when something happened, ms
+ * @param left px before the axis
+ * @param width px that there are; the drawing may need more
+ */
+export function incidentAxis(instants: readonly number[], left: number, width: number): IncidentAxis {
+  const sorted = [...new Set(instants)].toSorted((a, b) => a - b);
+  const knots = [{ at: sorted[0] ?? 0, drawn: 0 }];
+  const cuts: { from: number; to: number; length: number }[] = [];
+  for (const at of sorted.slice(1)) {
+    const last = knots.at(-1) ?? { at, drawn: 0 };
+    const length = at - last.at;
+    if (length > QUIET) {
+      const [from, to] = [last.drawn + MARGIN, last.drawn + MARGIN + CUT_TO];
+      knots.push({ at: last.at + MARGIN, drawn: from }, { at: at - MARGIN, drawn: to }, { at, drawn: to + MARGIN });
+      cuts.push({ from, to, length: length - 2 * MARGIN });
+    } else knots.push({ at, drawn: last.drawn + length });
+  }
+  const whole = Math.max(1, knots.at(-1)?.drawn ?? 1);
+  const room = Math.min(WIDTH_MAX, Math.max(width - left, (whole / 1000) * SECOND));
+  const px = room / whole;
+  const x = (at: number): number => {
+    const after = firstFrom(knots, at);
+    const [a, b] = [knots[after - 1], knots[after]];
+    if (b === undefined) return round(left + room);
+    if (a === undefined || b.at === a.at) return round(left + b.drawn * px);
+    return round(left + (a.drawn + ((at - a.at) / (b.at - a.at)) * (b.drawn - a.drawn)) * px);
+  };
+  return {
+    width: Math.ceil(left + room),
+    x,
+    gaps: cuts.map(({ from, to, length }) => ({ x: round(left + from * px), width: round((to - from) * px), length })),
+  };
+}

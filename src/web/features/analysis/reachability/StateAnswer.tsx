@@ -1,0 +1,109 @@
+/**
+ * The answer to "Can this happen?": the run that leads there, or the rule that forbids it and the smallest part that is
+ * already impossible.
+ */
+
+import { useEffect, useRef, useState, type JSX } from 'react';
+import type { Answer } from '#analysis/reachability/judge.ts';
+import { comeAlone, type LedRun } from '#analysis/reachability/run.ts';
+import type { englishPossible } from '#web/i18n/en/learning/possible.ts';
+import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { Entries } from '#web/features/analysis/reachability/StateGrid.tsx';
+
+type Words = typeof englishPossible;
+type Possible = Extract<Answer, { readonly type: 'possible' }>;
+type Impossible = Extract<Answer, { readonly type: 'impossible' }>;
+
+function Led({ led, names, words }: { readonly led: LedRun; readonly names: readonly string[]; readonly words: Words }): JSX.Element {
+  const nameOf = (members: readonly number[]): readonly string[] => members.map((member) => names[member] ?? '');
+  const { term, leader, voters, before, log, reaches } = led;
+  return (
+    <li>
+      <strong>{words.elected(term, names[leader] ?? '', nameOf(voters.toSorted((a, b) => a - b)))}</strong>{' '}
+      {words.writes(before + 1, log.length)}{' '}
+      {reaches
+        .filter(({ members }) => members.length > 0)
+        .map((reach) => words.reaches(nameOf(reach.members), reach))
+        .join(' ')}
+    </li>
+  );
+}
+
+function Way({ answer, words }: { readonly answer: Possible; readonly words: Words }): JSX.Element {
+  const { playFirst, prefer } = useActions();
+  const [said, setSaid] = useState('');
+  const names = answer.drawing.map(({ name }) => name);
+  const dead = answer.drawing.filter(({ isDead }) => isDead).map(({ name }) => name);
+  const play = async (): Promise<void> => {
+    setSaid(words.playing);
+    const failure = await playFirst('possible.play', [answer.lines.join('\n')], true);
+    // What was drawn are logs.
+    if (failure === undefined) prefer({ log: true });
+    setSaid(failure === undefined ? '' : `${words.notPlayed} ${failure}`);
+  };
+  return (
+    <>
+      <p>{words.possible}</p>
+      <ol className="state-way">
+        {answer.run.map((led) => (
+          <Led key={led.term} led={led} names={names} words={words} />
+        ))}
+        {comeAlone(answer.drawing, answer.run).map(({ member, term }) => (
+          <li key={names[member]}>{words.comesAlone(names[member] ?? '', term)}</li>
+        ))}
+        {dead.length > 0 && <li>{words.die(dead)}</li>}
+      </ol>
+      <div className="share-row">
+        <button type="button" className="button button-strong" disabled={said === words.playing} onClick={() => void play()}>
+          {words.play}
+        </button>
+        <span role="status">{said}</span>
+      </div>
+    </>
+  );
+}
+
+function Refusal({ answer, words }: { readonly answer: Impossible; readonly words: Words }): JSX.Element {
+  const { part, breach } = answer;
+  const isBroken = (member: number, entry: number): boolean =>
+    [breach, breach.other].some((place) => place?.member === member && place.entry === entry);
+  return (
+    <>
+      <p>
+        <strong>
+          {words.impossible} {words.rules[breach.rule]}
+        </strong>{' '}
+        {words.breach(part, breach)}
+      </p>
+      <p className="quiet">{words.part}</p>
+      <div className="state-grid state-part">
+        {part.map((member, at) => (
+          <div key={member.name} className={member.isDead ? 'state-row state-dead' : 'state-row'}>
+            <strong className={isBroken(at, 0) ? 'state-name state-broken' : 'state-name'}>{member.name}</strong>
+            {member.leads !== undefined && <span>{words.leads(member.leads)}</span>}
+            {member.term !== undefined && <span>{words.inTerm(member.term)}</span>}
+            {member.isDead && <span>{words.dead}</span>}
+            <span className="state-entries">
+              <Entries member={member} at={at} words={words} isBroken={(entry) => isBroken(at, entry)} />
+            </span>
+          </div>
+        ))}
+      </div>
+    </>
+  );
+}
+
+export function StateAnswer({ answer, words }: { readonly answer: Answer; readonly words: Words }): JSX.Element {
+  const ref = useRef<HTMLElement>(null);
+  useEffect(() => {
+    // On a phone it stands below what is seen.
+    ref.current?.scrollIntoView({ block: 'nearest' });
+  }, [answer]);
+  return (
+    <section ref={ref} className="state-answer" aria-live="polite">
+      {answer.type === 'possible' && <Way answer={answer} words={words} />}
+      {answer.type === 'impossible' && <Refusal answer={answer} words={words} />}
+      {answer.type === 'not-found' && <p>{words.notFound(answer.steps)}</p>}
+    </section>
+  );
+}

@@ -1,0 +1,210 @@
+/** A drawn state as rows of entries; by keyboard, by mouse and by finger. */
+
+import type { JSX, KeyboardEvent } from 'react';
+import { ENTRIES_MAX, HOLE, TERM_MAX, type Drawing, type DrawnMember } from '#analysis/reachability/drawing.ts';
+import type { englishPossible } from '#web/i18n/en/learning/possible.ts';
+import { termClass } from '#web/shared/drawing/term-color.ts';
+import {
+  withCommitted,
+  withDeath,
+  withEntry,
+  withMember,
+  withoutEntry,
+  withoutMember,
+  withOwnTerm,
+  withRole,
+  withTerm,
+  type Cell,
+} from '#web/features/analysis/reachability/edit-drawing.ts';
+
+interface GridProps {
+  readonly drawing: Drawing;
+  readonly words: typeof englishPossible;
+  /** What breaks a rule, by the name of its member; entry 0 is that it leads. */
+  readonly broken: readonly { readonly name: string; readonly entry: number }[];
+  readonly chosen: Cell | undefined;
+  readonly onChoose: (cell: Cell) => void;
+  readonly onChange: (drawing: Drawing) => void;
+}
+
+const cellOf = (grid: Element | null, { member, entry }: Cell): HTMLElement | null =>
+  grid?.querySelector<HTMLElement>(`[data-cell="${member} ${entry}"]`) ?? null;
+
+/** What a key does to an entry; undefined: nothing. */
+function keyed(key: string, drawing: Drawing, cell: Cell): Drawing | undefined {
+  const term = drawing[cell.member]?.log?.[cell.entry] ?? 0;
+  if (/^\d$/.test(key)) return withTerm(drawing, cell, key === '0' ? 10 : Number(key));
+  if (key === '+' || key === '=') return withTerm(drawing, cell, term + 1);
+  if (key === '-') return withTerm(drawing, cell, Math.max(1, term - 1));
+  if (key === '_') return withTerm(drawing, cell, HOLE);
+  if (key === 'c') return withCommitted(drawing, cell);
+  return key === 'Delete' || key === 'Backspace' ? withoutEntry(drawing, cell) : undefined;
+}
+
+const STEPS: Readonly<Record<string, readonly [number, number]>> = {
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+};
+
+function Role({
+  member,
+  at,
+  drawing,
+  words,
+  onChange,
+}: Pick<GridProps, 'drawing' | 'words' | 'onChange'> & { readonly member: DrawnMember; readonly at: number }): JSX.Element {
+  const most = Math.min(TERM_MAX, Math.max(1, ...drawing.flatMap(({ log = [], leads = 0, term = 0 }) => [leads, term, ...log])) + 1);
+  const { leads, term, log } = member;
+  const choose = (value: string): Drawing => {
+    if (value === 'any' || value === 'unknown') return withRole(drawing, at, value);
+    return value.startsWith('in ') ? withOwnTerm(drawing, at, Number(value.slice(3))) : withRole(drawing, at, Number(value));
+  };
+  return (
+    <select
+      aria-label={words.role(member.name)}
+      value={leads ?? (term === undefined ? (log === undefined ? 'unknown' : 'any') : `in ${term}`)}
+      onChange={({ target }) => onChange(choose(target.value))}
+    >
+      <option value="any">{words.anyRole}</option>
+      {Array.from({ length: most }, (_, i) => (
+        <option key={i} value={i + 1}>
+          {words.leads(i + 1)}
+        </option>
+      ))}
+      {Array.from({ length: most + 1 }, (_, i) => (
+        <option key={i} value={`in ${i}`}>
+          {words.inTerm(i)}
+        </option>
+      ))}
+      <option value="unknown">{words.anyLog}</option>
+    </select>
+  );
+}
+
+/** The entries of a member, to look at or to change. */
+export function Entries({
+  member,
+  at,
+  words,
+  isBroken,
+  chosen,
+  onChoose,
+}: {
+  readonly member: DrawnMember;
+  readonly at: number;
+  readonly words: typeof englishPossible;
+  readonly isBroken: (entry: number) => boolean;
+  readonly chosen?: Cell | undefined;
+  readonly onChoose?: (cell: Cell) => void;
+}): JSX.Element {
+  const { name, log, committed } = member;
+  return (
+    <>
+      {(log ?? []).map((term, entry) => {
+        const isCommitted = entry < committed;
+        const className = `state-cell ${termClass(term)}${isCommitted ? ' state-committed' : ''}${isBroken(entry + 1) ? ' state-broken' : ''}`;
+        const label = words.entry(name, entry + 1, term, isCommitted);
+        const text = term === HOLE ? '–' : term;
+        return onChoose === undefined ? (
+          <span key={entry} className={className} role="img" aria-label={label}>
+            {text}
+          </span>
+        ) : (
+          <button
+            key={entry}
+            type="button"
+            className={className}
+            aria-label={label}
+            aria-pressed={chosen?.member === at && chosen.entry === entry}
+            data-cell={`${at} ${entry}`}
+            onClick={() => onChoose({ member: at, entry })}
+            onFocus={() => onChoose({ member: at, entry })}
+          >
+            {text}
+          </button>
+        );
+      })}
+      {log === undefined && <span className="quiet">{words.anyLog}</span>}
+    </>
+  );
+}
+
+export function StateGrid({ drawing, words, broken, chosen, onChoose, onChange }: GridProps): JSX.Element {
+  const isBroken = (name: string, entry: number): boolean => broken.some((one) => one.name === name && one.entry === entry);
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
+    const place = event.target instanceof HTMLElement ? event.target.dataset['cell'] : undefined;
+    if (place === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    const [member = 0, entry = 0] = place.split(' ').map(Number);
+    const step = STEPS[event.key];
+    const changed = keyed(event.key, drawing, { member, entry });
+    if (step === undefined && changed === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (step !== undefined) cellOf(event.currentTarget, { member: member + step[0], entry: entry + step[1] })?.focus();
+    if (changed !== undefined) {
+      if ((changed[member]?.log?.length ?? 0) <= entry) cellOf(event.currentTarget, { member, entry: entry - 1 })?.focus();
+      onChange(changed);
+    }
+  };
+  return (
+    <div className="state-grid" onKeyDown={onKeyDown}>
+      {drawing.map((member, at) => (
+        <div key={member.name} className={member.isDead ? 'state-row state-dead' : 'state-row'} role="group" aria-label={member.name}>
+          <strong className={isBroken(member.name, 0) ? 'state-name state-broken' : 'state-name'}>{member.name}</strong>
+          <Role member={member} at={at} drawing={drawing} words={words} onChange={onChange} />
+          <label className="check state-life">
+            <input
+              type="checkbox"
+              aria-label={words.isDead(member.name)}
+              checked={member.isDead}
+              onChange={() => onChange(withDeath(drawing, at, !member.isDead))}
+            />
+            {words.dead}
+          </label>
+          <span className="state-entries">
+            <Entries
+              member={member}
+              at={at}
+              words={words}
+              isBroken={(entry) => isBroken(member.name, entry)}
+              chosen={chosen}
+              onChoose={onChoose}
+            />
+            {member.log !== undefined && member.log.length < ENTRIES_MAX && (
+              <button
+                type="button"
+                className="state-cell state-add"
+                aria-label={words.addEntry(member.name)}
+                onClick={() => {
+                  onChange(withEntry(drawing, at));
+                  onChoose({ member: at, entry: member.log?.length ?? 0 });
+                }}
+              >
+                +
+              </button>
+            )}
+          </span>
+          <button
+            type="button"
+            className="icon-button state-remove"
+            aria-label={words.removeMember(member.name)}
+            disabled={drawing.length === 1}
+            onClick={() => onChange(withoutMember(drawing, at))}
+          >
+            ×
+          </button>
+        </div>
+      ))}
+      <button
+        type="button"
+        className="text-button"
+        disabled={withMember(drawing) === drawing}
+        onClick={() => onChange(withMember(drawing))}
+      >
+        + {words.addMember}
+      </button>
+    </div>
+  );
+}

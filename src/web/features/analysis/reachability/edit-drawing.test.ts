@@ -1,0 +1,73 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+
+import { memberLine } from '#analysis/reachability/answer-text.ts';
+import type { Drawing } from '#analysis/reachability/drawing.ts';
+import { drawn } from '#analysis/reachability/examples.ts';
+import { readDrawing } from '#analysis/reachability/read-drawing.ts';
+import {
+  withCommitted,
+  withDeath,
+  withEntry,
+  withMember,
+  withoutEntry,
+  withoutMember,
+  withOwnTerm,
+  withRole,
+  withTerm,
+} from '#web/features/analysis/reachability/edit-drawing.ts';
+
+const lines = (drawing: Drawing): readonly string[] => drawing.map(memberLine);
+const START = drawn('S1 leader 3: 1 2* 3\nS3: 1');
+
+describe('a drawn state', () => {
+  it('is changed entry by entry', () => {
+    const cell = { member: 0, entry: 1 };
+    expect(lines(withTerm(START, cell, 4))[0]).toBe('S1 leader 3: 1 4* 3');
+    expect(lines(withTerm(START, cell, 0))[0]).toBe('S1 leader 3: 1* _ 3');
+    expect(lines(withTerm(START, { member: 0, entry: 2 }, 0))[0]).toBe('S1 leader 3: 1 2*');
+    expect(lines(withoutEntry(START, cell))[0]).toBe('S1 leader 3: 1* 3');
+    expect(lines(withCommitted(START, { member: 0, entry: 2 }))[0]).toBe('S1 leader 3: 1 2 3*');
+    expect(lines(withCommitted(START, cell))[0]).toBe('S1 leader 3: 1* 2 3');
+    expect(lines(withEntry(START, 1))[1]).toBe('S3: 1 1');
+  });
+
+  it('is changed member by member', () => {
+    expect(lines(withRole(START, 0, 'any'))[0]).toBe('S1: 1 2* 3');
+    expect(lines(withRole(START, 0, 'unknown'))[0]).toBe('S1: ?');
+    expect(lines(withRole(withRole(START, 0, 'unknown'), 0, 5))[0]).toBe('S1 leader 5:');
+    expect(lines(withOwnTerm(START, 0, 5))[0]).toBe('S1 term 5: 1 2* 3');
+    expect(lines(withRole(withOwnTerm(START, 0, 5), 0, 4))[0]).toBe('S1 leader 4: 1 2* 3');
+    expect(lines(withOwnTerm(withRole(START, 0, 'unknown'), 0, 0))[0]).toBe('S1 term 0: ?');
+    expect(lines(withDeath(START, 0, true))[0]).toBe('S1 leader 3 dead: 1 2* 3');
+    expect(lines(withDeath(withDeath(START, 0, true), 0, false))).toEqual(lines(START));
+    expect(lines(withMember(START))).toEqual([...lines(START), 'S2: 1']);
+    expect(lines(withoutMember(START, 0))).toEqual(['S3: 1']);
+    expect(withoutMember(withoutMember(START, 0), 0)).toHaveLength(1);
+  });
+
+  it('is one that can be asked about, whatever was done to it', () => {
+    const change = fc.tuple(fc.nat(8), fc.nat(8), fc.nat(19), fc.nat(25));
+    fc.assert(
+      fc.property(fc.array(change, { maxLength: 60 }), (changes) => {
+        let state: Drawing = START;
+        for (const [what, place, entry, term] of changes) {
+          const member = place % state.length;
+          const length = state[member]?.log?.length ?? 0;
+          const cell = { member, entry: entry % Math.max(1, length) };
+          if (what === 0) state = withMember(state);
+          else if (what === 1) state = withEntry(state, member);
+          else if (what === 2) state = withRole(state, member, term === 0 ? 'unknown' : Math.min(20, term));
+          else if (what === 7) state = withOwnTerm(state, member, Math.min(20, term));
+          else if (what === 8) state = withDeath(state, member, term > 12);
+          else if (length === 0) continue;
+          else if (what === 3) state = withTerm(state, cell, term);
+          else if (what === 4) state = withCommitted(state, cell);
+          else if (what === 5) state = withoutEntry(state, cell);
+          else state = withoutMember(state, member);
+        }
+        expect(readDrawing(lines(state).join('\n'))).toEqual({ type: 'ok', drawing: state });
+      }),
+    );
+  });
+});

@@ -1,0 +1,61 @@
+/** Changes of a drawn state, each of which gives another one. */
+
+import { ENTRIES_MAX, HOLE, MEMBERS_MAX, TERM_MAX, unknownMember, type Drawing, type DrawnMember } from '#analysis/reachability/drawing.ts';
+
+/** An entry of a member, both counted from 0. */
+export interface Cell {
+  readonly member: number;
+  readonly entry: number;
+}
+
+function change(drawing: Drawing, member: number, by: (one: DrawnMember, log: readonly number[]) => Partial<DrawnMember>): Drawing {
+  return drawing.map((one, at) => (at === member ? { ...one, ...by(one, one.log ?? []) } : one));
+}
+
+/** The log ends before a hole that nothing follows; the hole itself is never committed. */
+function tidy(log: readonly number[], committed: number): Partial<DrawnMember> {
+  const end = log.findLastIndex((term) => term !== HOLE) + 1;
+  const rest = log.slice(0, end);
+  let most = Math.min(committed, end);
+  while (most > 0 && rest[most - 1] === HOLE) most--;
+  return { log: rest, committed: most };
+}
+
+/** @param term {@link HOLE}: the entry is missing */
+export const withTerm = (drawing: Drawing, { member, entry }: Cell, term: number): Drawing =>
+  change(drawing, member, ({ committed }, log) => tidy(log.with(entry, term <= HOLE ? HOLE : Math.min(TERM_MAX, term)), committed));
+
+export const withoutEntry = (drawing: Drawing, { member, entry }: Cell): Drawing =>
+  change(drawing, member, ({ committed }, log) => tidy(log.toSpliced(entry, 1), entry < committed ? committed - 1 : committed));
+
+/** Committed up to an entry; or up to the one before it, if it was so already. */
+export const withCommitted = (drawing: Drawing, { member, entry }: Cell): Drawing =>
+  change(drawing, member, ({ committed }, log) => tidy(log, committed === entry + 1 ? entry : entry + 1));
+
+/** One more entry, of the same term as the last. */
+export const withEntry = (drawing: Drawing, member: number): Drawing =>
+  change(drawing, member, ({ leads }, log) => (log.length < ENTRIES_MAX ? { log: [...log, log.at(-1) ?? leads ?? 1] } : {}));
+
+/** @param role a term that it leads, `any`: it may lead or not, `unknown`: its log may be any */
+export const withRole = (drawing: Drawing, member: number, role: number | 'any' | 'unknown'): Drawing =>
+  change(drawing, member, (_one, log) =>
+    role === 'unknown'
+      ? { leads: undefined, term: undefined, log: undefined, committed: 0 }
+      : { leads: role === 'any' ? undefined : role, term: undefined, log },
+  );
+
+/** It is in this term, whether it leads or not. */
+export const withOwnTerm = (drawing: Drawing, member: number, term: number): Drawing =>
+  change(drawing, member, () => ({ leads: undefined, term }));
+
+export const withDeath = (drawing: Drawing, member: number, isDead: boolean): Drawing => change(drawing, member, () => ({ isDead }));
+
+export function withMember(drawing: Drawing): Drawing {
+  const names = new Set(drawing.map(({ name }) => name));
+  let number = 1;
+  while (names.has(`S${number}`)) number++;
+  return drawing.length < MEMBERS_MAX ? [...drawing, { ...unknownMember(`S${number}`), log: [1] }] : drawing;
+}
+
+/** The last one stays. */
+export const withoutMember = (drawing: Drawing, member: number): Drawing => (drawing.length > 1 ? drawing.toSpliced(member, 1) : drawing);

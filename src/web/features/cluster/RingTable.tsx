@@ -1,0 +1,138 @@
+/** The ring in words: what stands on the stage as tables, with everything that can be done to it. */
+
+import type { JSX } from 'react';
+import type { MenuTarget } from '#web/store/state.ts';
+import { instantText } from '#web/i18n/measure.ts';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
+import { clientName } from '#web/shared/text/client-name.ts';
+import { faultText, memberStatus } from '#web/features/member/member-status.ts';
+import { TableHead } from '#web/shared/components/TableHead.tsx';
+
+/** Messages listed at most. */
+const MESSAGES_MAX = 40;
+
+function ActionsOf({ target, name }: { readonly target: MenuTarget; readonly name: string }): JSX.Element {
+  const words = useWords();
+  const { openMenu } = useActions();
+  return (
+    <button
+      type="button"
+      className="link-button"
+      aria-haspopup="menu"
+      aria-label={words.controls.table.actionsOf(name)}
+      onClick={(event) => {
+        const box = boxInWindow(event.currentTarget);
+        openMenu(target, box.left, box.bottom);
+      }}
+    >
+      {words.controls.actions}…
+    </button>
+  );
+}
+
+function Members(): JSX.Element {
+  const words = useWords();
+  const { table } = words.controls;
+  const members = useView((state) => state.frame?.members) ?? [];
+  return (
+    <table className="table">
+      <caption>{table.members}</caption>
+      <TableHead columns={[table.member, table.state, table.term, table.commit, table.faults, words.controls.actions]} />
+      <tbody>
+        {members.map((member) => (
+          <tr key={member.name}>
+            <th scope="row">{member.name}</th>
+            <td>{memberStatus(member, words)}</td>
+            <td className="mono">{member.term}</td>
+            <td className="mono">{member.commit}</td>
+            <td>{faultText(member, words) || table.none}</td>
+            <td>
+              <ActionsOf target={{ type: 'member', name: member.name }} name={member.name} />
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Links(): JSX.Element {
+  const words = useWords();
+  const { table } = words.controls;
+  const links = useView((state) => state.frame?.links) ?? [];
+  const partition = useView((state) => state.frame?.partition) ?? [];
+  return (
+    <>
+      {partition.length > 1 && (
+        <p>
+          {words.stage.cut}: {partition.map((side) => words.names(side)).join(' | ')}
+        </p>
+      )}
+      {links.length === 0 ? (
+        <p className="quiet">{table.noLinks}</p>
+      ) : (
+        <table className="table">
+          <caption>{table.links}</caption>
+          <TableHead columns={[table.from, table.to, table.setting, words.controls.actions]} />
+          <tbody>
+            {links.map(({ from, to, cut, note }) => (
+              <tr key={`${from}>${to}`}>
+                <th scope="row">{clientName(from, words)}</th>
+                <td>{clientName(to, words)}</td>
+                <td>{words.clauses([...(cut ? [table.cut] : []), ...(note === '' ? [] : [note])])}</td>
+                <td>
+                  <ActionsOf target={{ type: 'link', from, to }} name={`${from} – ${to}`} />
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </>
+  );
+}
+
+function Messages(): JSX.Element {
+  const words = useWords();
+  const { table } = words.controls;
+  const messages = useView((state) => state.frame?.messages) ?? [];
+  if (messages.length === 0) return <p className="quiet">{table.noMessages}</p>;
+  return (
+    <>
+      <table className="table">
+        <caption>{table.messages}</caption>
+        <TableHead columns={[table.kind, table.from, table.to, table.arrives, words.controls.actions]} />
+        <tbody>
+          {messages.slice(0, MESSAGES_MAX).map(({ id, kind, from, to, arrivesAt, lost }) => (
+            <tr key={`${id}${lost === undefined ? '' : '-lost'}`}>
+              <th scope="row">{words.kinds[kind]}</th>
+              <td>{clientName(from, words)}</td>
+              <td>{clientName(to, words)}</td>
+              <td className="mono">{lost === undefined ? `${instantText(arrivesAt)} s` : words.legend.lost}</td>
+              <td>
+                <ActionsOf target={{ type: 'message', id }} name={words.stage.message(words.kinds[kind], from, to)} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {messages.length > MESSAGES_MAX && <p className="quiet">{table.more(messages.length - MESSAGES_MAX)}</p>}
+    </>
+  );
+}
+
+export function RingTable(): JSX.Element {
+  const words = useWords();
+  return (
+    <div className="ring-table scroll" role="region" tabIndex={0} aria-label={words.controls.table.title}>
+      <Members />
+      <Links />
+      <Messages />
+      <CommandButton id="table" className="button ring-table-close" showsKey>
+        {words.controls.table.close}
+      </CommandButton>
+    </div>
+  );
+}

@@ -1,0 +1,169 @@
+/** The card of the stage: the drawing, its tools and legend, and the card of the chosen member. */
+
+import { lazy, useEffect, useMemo, useRef, type JSX } from 'react';
+import { selectedMember } from '#protocol/selection.ts';
+import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
+import { Legend } from '#web/features/cluster/Legend.tsx';
+import { MemberCard } from '#web/features/member/MemberCard.tsx';
+import { fittingScale, leastStageHeight, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
+import { Stage, useStageScene } from '#web/features/cluster/Stage.tsx';
+import { useBare } from '#web/features/cluster/use-bare.ts';
+import { WhatHappened } from '#web/features/cluster/WhatHappened.tsx';
+import { useSize } from '#web/shared/hooks/use-size.ts';
+
+const SpaceTime = lazy(async () => ({ default: (await import('#web/features/space-time/SpaceTime.tsx')).SpaceTime }));
+const RingTable = lazy(async () => ({ default: (await import('#web/features/cluster/RingTable.tsx')).RingTable }));
+
+function Tools(): JSX.Element {
+  const words = useWords();
+  const request = useView((state) => state.preferences.request);
+  const cut = useView((state) => (state.frame?.partition.length ?? 0) > 1 || (state.frame?.links.some((link) => link.cut) ?? false));
+  const several = useView((state) => (state.frame?.members.length ?? 0) > 1);
+  return (
+    <div className="stage-tools" role="toolbar" aria-label={words.stage.title}>
+      <CommandButton id="request" className="button" aria-pressed={request} showsKey>
+        {words.actions.request}
+      </CommandButton>
+      {cut ? (
+        <CommandButton id="heal" className="button" showsKey>
+          {words.actions.heal}
+        </CommandButton>
+      ) : (
+        several && (
+          <CommandButton id="sides" className="button" showsKey>
+            {words.actions.cutNetwork}
+          </CommandButton>
+        )
+      )}
+      <CommandButton id="newCluster" className="button">
+        {words.header.newCluster}
+      </CommandButton>
+      <StageChoice />
+      <MoreButton />
+    </div>
+  );
+}
+
+/** Everything that can be done to what is selected, or to the cluster. */
+function MoreButton(): JSX.Element {
+  const words = useWords();
+  const { openMenu } = useActions();
+  const selected = useView((state) => state.selected);
+  return (
+    <CommandButton
+      id="menu"
+      className="button"
+      showsKey
+      aria-haspopup="menu"
+      onClick={(event) => {
+        const box = boxInWindow(event.currentTarget);
+        openMenu(selected ?? { type: 'stage' }, box.left, box.bottom + 4);
+      }}
+    >
+      {words.controls.actions}
+    </CommandButton>
+  );
+}
+
+function StageChoice(): JSX.Element {
+  const words = useWords();
+  const time = useView((state) => state.preferences.stage === 'time');
+  const ref = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    // On a phone the tools are one row that is pulled sideways: what is pressed is seen whole.
+    if (time) ref.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [time]);
+  return (
+    <CommandButton id="view" ref={ref} className="button" aria-pressed={time} showsKey>
+      {words.spaceTime.time}
+    </CommandButton>
+  );
+}
+
+function ChoosingBar({ chosen }: { readonly chosen: readonly string[] }): JSX.Element {
+  const words = useWords();
+  const { cut, letGo } = useActions();
+  const count = useView((state) => state.frame?.members.length ?? 0);
+  return (
+    <div className="stage-tools choosing" role="toolbar" aria-label={words.actions.cutNetwork}>
+      <span className="choosing-text" role="status">
+        {words.actions.chosen(chosen)}
+      </span>
+      <button type="button" className="button button-danger" disabled={chosen.length === 0 || chosen.length === count} onClick={cut}>
+        {words.actions.cutHere} <kbd aria-hidden>↵</kbd>
+      </button>
+      <button type="button" className="button" onClick={letGo}>
+        {words.actions.cancel}
+      </button>
+    </div>
+  );
+}
+
+/** Room for the legend beside the top member, and above it, px. */
+const LEGEND_ROOM = 470;
+const LEGEND_HEIGHT = 74;
+
+/** A flat stage has its top member where the legend would begin. */
+function hasLegend({ width, centre, ry, nodeRadius }: RingLayout): boolean {
+  return centre.y - ry - nodeRadius > LEGEND_HEIGHT || centre.x + 60 < width - LEGEND_ROOM;
+}
+
+/** By how much the stage is enlarged at most where it is scaled to its place: nobody scrolls there to see the ring. */
+const SCALE_MAX = { page: undefined, room: 2, embed: 1 } as const;
+
+/** The least height of the space-time diagram with two rows of tools, px. */
+const SPACE_TIME_HEIGHT = 218;
+
+export function StageCard(): JSX.Element {
+  const words = useWords();
+  const bare = useBare();
+  const [ref, place] = useSize<HTMLDivElement>();
+  const count = useView((state) => state.frame?.members.length ?? 0);
+  const most = useView((state) => SCALE_MAX[state.mode]);
+  const zoom = most === undefined ? 1 : fittingScale(count, place.width, place.height, most, { bare });
+  const size = useMemo(() => ({ width: Math.floor(place.width / zoom), height: Math.floor(place.height / zoom) }), [place, zoom]);
+  const scene = useStageScene(size);
+  const selected = useView((state) => selectedMember(state.selected));
+  const choosing = useView((state) => state.choosing);
+  const detailed = useView((state) => state.preferences.rail && state.preferences.railTab === 'member');
+  const shape = scene?.members.find((each) => each.member.name === selected);
+  const wanted = useView(({ preferences }) => (preferences.table ? 'table' : preferences.stage));
+  // Sides are chosen on the ring.
+  const view = choosing === undefined ? wanted : 'ring';
+  const minHeight = Math.max(leastStageHeight(count, size.width, { bare }), view === 'time' ? SPACE_TIME_HEIGHT : 0);
+  return (
+    <section
+      className={`card stage-card${choosing === undefined ? '' : ' stage-choosing'}${bare ? ' stage-bare' : ''}`}
+      aria-label={words.stage.title}
+    >
+      {/* A bare stage keeps no room for tools. */}
+      {bare && choosing !== undefined ? <ChoosingBar chosen={choosing} /> : <WhatHappened />}
+      <div className="stage-place" style={most === undefined ? { minHeight } : {}} ref={ref}>
+        <div className="stage-area" style={{ zoom }}>
+          {scene === undefined && <p className="stage-empty">{words.loading}</p>}
+          {scene !== undefined && view === 'ring' && <Stage scene={scene} />}
+          {scene !== undefined && view === 'table' && (
+            <LazyPart>
+              <RingTable />
+            </LazyPart>
+          )}
+          {scene !== undefined && view === 'time' && (
+            <LazyPart>
+              <SpaceTime size={size} />
+            </LazyPart>
+          )}
+          <div className="one-row stage-top">
+            {choosing === undefined ? <Tools /> : !bare && <ChoosingBar chosen={choosing} />}
+            {scene !== undefined && view === 'ring' && hasLegend(scene.ring) && <Legend all={false} />}
+          </div>
+          {scene !== undefined && shape !== undefined && choosing === undefined && view === 'ring' && !detailed && (
+            <MemberCard shape={shape} scene={scene} />
+          )}
+        </div>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,59 @@
+/**
+ * One sentence on the stage: what just happened. It has its place from the start, and changes only when something
+ * happens.
+ */
+
+import { useEffect, useState, type JSX } from 'react';
+import type { PlaygroundState } from '#web/store/state.ts';
+import type { Catalogue } from '#web/i18n/en/messages.ts';
+import { instantText } from '#web/i18n/measure.ts';
+import { usePage, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useFittingType } from '#web/shared/hooks/use-fitting-type.ts';
+import { NOTHING_TOLD, tell, type Event } from '#web/features/cluster/newest-event.ts';
+import { Explained } from '#web/shared/glossary/Explained.tsx';
+
+/** Wall time after which it is looked again for what had to wait, ms. */
+const AGAIN_MILLIS = 200;
+
+/** The newest event that is to be told. */
+function useNewestEvent(): Event | undefined {
+  const { store } = usePage().playground;
+  const [event, setEvent] = useState<Event>();
+  useEffect(() => {
+    let telling = NOTHING_TOLD;
+    const look = ({ frame, feed }: PlaygroundState): void => {
+      if (frame === undefined) return;
+      const { now, playing, messages, run } = frame;
+      telling = tell(telling, { now, playing, messages, generation: run.generation, feed }, performance.now());
+      setEvent(telling.event);
+    };
+    look(store.getState());
+    const leave = store.subscribe(look);
+    const timer = window.setInterval(() => look(store.getState()), AGAIN_MILLIS);
+    return () => {
+      leave();
+      window.clearInterval(timer);
+    };
+  }, [store]);
+  return event;
+}
+
+function sentence(event: Event, words: Catalogue): string {
+  return event.type === 'fact' ? words.told.fact(event.item) : words.told[event.type](event.message, words.kinds[event.message.kind]);
+}
+
+export function WhatHappened(): JSX.Element {
+  const words = useWords();
+  const event = useNewestEvent();
+  const text = event === undefined ? '' : sentence(event, words);
+  const ref = useFittingType(text, 'what-happened-long');
+  return (
+    <p ref={ref} className="what-happened" aria-label={words.told.label}>
+      {event !== undefined && (
+        <>
+          <Explained text={text} /> <span className="what-happened-at">{instantText(event.at)} s</span>
+        </>
+      )}
+    </p>
+  );
+}

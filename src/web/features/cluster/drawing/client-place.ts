@@ -1,0 +1,174 @@
+/** Where clients stand: in a column beside the ring, in a row below it, or where a low and narrow stage has room. */
+
+import type { ClientView, MemberView } from '#protocol/frame.ts';
+import { isVisitor } from '#web/i18n/visitor.ts';
+import { overlapsLabel } from '#web/features/cluster/drawing/member-label.ts';
+import { round, rounded, towards, type Point } from '#web/shared/drawing/point.ts';
+import { COMPACT_WIDTH, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
+import {
+  crownBox,
+  discBox,
+  LABEL_LINE,
+  overlap,
+  STAGE_TYPE,
+  textBox,
+  touchesDisc,
+  type Box,
+} from '#web/features/cluster/drawing/stage-boxes.ts';
+import { RING_GAP, type LabelPlace, type MemberShape } from '#web/features/cluster/drawing/stage-shape.ts';
+
+/** A client at the edge of the stage. */
+export interface ClientShape {
+  readonly client: ClientView;
+  readonly place: Point;
+  readonly label: LabelPlace;
+  /** Characters for which there is room beside it. */
+  readonly characters: number;
+  /** The same for its name. */
+  readonly nameCharacters: number;
+  /** The way to the member that it talks to. */
+  readonly link: readonly [Point, Point] | undefined;
+}
+
+/** Clients drawn at most; more would not be told apart. */
+const CLIENTS_MAX = 5;
+/** So many stand in a row however long their names are: these are shortened then. */
+const ROW_MIN = 3;
+/** What a client in a row takes left of its mark, for the mark, and for each character of its name, px. */
+const ROW = { left: 20, mark: 32, character: 8.5, bareCharacter: 10.5 } as const;
+const characterOf = (ring: RingLayout): number => (ring.bare ? ROW.bareCharacter : ROW.character);
+
+/** Room that a client with its words takes, px, around its mark. */
+const CLIENT_BOX = { left: 14, top: 20, right: 110, bottom: 24 } as const;
+
+const clientBox = ({ x, y }: Point): Box => ({
+  left: x - CLIENT_BOX.left,
+  top: y - CLIENT_BOX.top,
+  right: x + CLIENT_BOX.right,
+  bottom: y + CLIENT_BOX.bottom,
+});
+
+/** Characters of what a client does that are shown at most, and at least. */
+const CHARACTERS = { most: 24, least: 4 } as const;
+/** From a client's name to what it does, and the size of that type on a page, px. */
+const ACTIVITY_DROP = 17;
+const ACTIVITY_TYPE = 13;
+
+/** From a client's mark to its words beside it, px. */
+const BESIDE = 16;
+/** Half the height of its mark, px. */
+const MARK = 10;
+/** From a client in a corner to one below it, px: enough for names. */
+const SECOND_ROW = 22;
+
+/**
+ * Places at the edges of a narrow and low stage, one at least: first those with room for what a client does, then those
+ * with room for its name.
+ */
+function edgePlaces(ring: RingLayout, shapes: readonly MemberShape[], clients: readonly ClientView[]): readonly Point[] {
+  const [left, right, top] = [24, ring.width - CLIENT_BOX.right - 4, ring.bare ? 26 : 100];
+  const [foot, middle] = [ring.height - CLIENT_BOX.bottom - 4, round((top + ring.height) / 2)];
+  const all = [left, right].flatMap((x) => [top, foot, middle].map((y) => ({ x, y })));
+  const isFree = (box: Box): boolean =>
+    shapes.every(
+      ({ place: at, radius, label, member }) =>
+        !overlap(box, discBox(at, radius + RING_GAP)) &&
+        [0, LABEL_LINE].every((down) => !overlap(box, textBox({ ...label, y: label.y + down }, `${member.name}  `, STAGE_TYPE.page.name))),
+    );
+  const nameWidth = characterOf(ring) * Math.max(CHARACTERS.least, ...clients.map(({ name }) => name.length));
+  const roomy = all.filter((place) => isFree(clientBox(place)));
+  const nameBox = (place: Point): Box => ({ ...clientBox(place), right: place.x + BESIDE + nameWidth, bottom: place.y + MARK });
+  const second = [left, right].map((x) => ({ x, y: top + SECOND_ROW }));
+  const tight = [...all, ...second].filter((place) => !roomy.includes(place) && isFree(nameBox(place)));
+  return roomy.length + tight.length === 0 ? all.slice(0, 1) : [...roomy, ...tight];
+}
+
+/** Where `count` clients stand, in a row or a column. */
+function clientPlaces(ring: RingLayout, count: number): readonly Point[] {
+  if (ring.compact)
+    return Array.from({ length: count }, (_, at) => ({
+      x: round(count < ROW_MIN ? (ring.width * (at + 0.5)) / count - 20 * count : ((ring.width - ROW.left) * at) / count + ROW.left),
+      y: ring.height - 24,
+    }));
+  const x = ring.centre.x - ring.rx - ring.nodeRadius - 250;
+  const apart = Math.min(70, (ring.height - 130) / Math.max(1, count - 1));
+  return Array.from({ length: count }, (_, at) => ({
+    x: round(Math.max(34, x)),
+    y: round(Math.min(ring.height - 50 - (count - 1 - at) * apart, ring.centre.y + ring.ry * 0.1 + (at - (count - 1) / 2) * apart)),
+  }));
+}
+
+/** The clients stand where there is room, not in a column of their own. */
+const hasCorners = (ring: RingLayout): boolean => ring.flat && (ring.bare || ring.width < COMPACT_WIDTH);
+
+/** Beside its client on a narrow stage; else above or below it. */
+function clientLabel(place: Point, beside: boolean, above: boolean): LabelPlace {
+  if (beside) return { x: place.x + BESIDE, y: place.y - 2, anchor: 'start' };
+  return { x: round(place.x - 10), y: round(place.y + (above ? -34 : 27)), anchor: 'start' };
+}
+
+/** A client names a member by its name or by its client URL, with or without the scheme; localhost is 127.0.0.1. */
+function isEndpoint(member: MemberView, endpoint: string | undefined): boolean {
+  const bare = (url: string): string =>
+    url
+      .replace(/^https?:\/\//, '')
+      .replace(/\/$/, '')
+      .replace(/^localhost:/, '127.0.0.1:');
+  return endpoint !== undefined && (endpoint === member.name || (member.clientUrl !== '' && bare(endpoint) === bare(member.clientUrl)));
+}
+
+/** As many characters as lie over no member, no name and no other client; none if that is too few. */
+function charactersOf(label: LabelPlace, ring: RingLayout, shapes: readonly MemberShape[], others: readonly Point[]): number {
+  const at = { ...label, y: label.y + ACTIVITY_DROP };
+  const isFree = (characters: number): boolean => {
+    const box = textBox(at, 'x'.repeat(characters), ring.bare ? STAGE_TYPE.bare.line : ACTIVITY_TYPE);
+    return (
+      box.right <= ring.width - 4 &&
+      !others.some((other) => overlap(box, clientBox(other))) &&
+      shapes.every((shape) => {
+        const crown = crownBox({ x: shape.place.x + shape.crown.x, y: shape.place.y + shape.crown.y });
+        return !touchesDisc(box, shape.place, shape.radius + RING_GAP) && !overlapsLabel(box, shape, ring.crowded) && !overlap(box, crown);
+      })
+    );
+  };
+  let characters = CHARACTERS.most;
+  while (characters >= CHARACTERS.least && !isFree(characters)) characters -= 1;
+  return characters < CHARACTERS.least ? 0 : characters;
+}
+
+/** As many as there is room for, in their order; those that do nothing give way first, the visitor before others. */
+function shownClients(ring: RingLayout, clients: readonly ClientView[], places = CLIENTS_MAX): readonly ClientView[] {
+  const rank = ({ activity, name }: ClientView): number => (activity !== undefined ? 0 : isVisitor(name) ? 2 : 1);
+  const wanted = clients.toSorted((a, b) => rank(a) - rank(b)).slice(0, Math.min(places, CLIENTS_MAX));
+  const widest = ROW.mark + characterOf(ring) * Math.max(0, ...wanted.map(({ name }) => name.length));
+  const shown = ring.compact ? wanted.slice(0, Math.max(ROW_MIN, Math.floor(ring.width / widest))) : wanted;
+  return clients.filter((client) => shown.includes(client));
+}
+
+/** The clients that are drawn, each with its way to the member that it asks. */
+export function clientShapes(ring: RingLayout, shapes: readonly MemberShape[], clients: readonly ClientView[]): readonly ClientShape[] {
+  const edges = hasCorners(ring) ? edgePlaces(ring, shapes, clients) : undefined;
+  const shown = shownClients(ring, clients, edges?.length);
+  const places = edges?.slice(0, shown.length) ?? clientPlaces(ring, shown.length);
+  let above = true;
+  return shown.map((client, at) => {
+    const place = places[at] ?? { x: 34, y: ring.centre.y };
+    const target = client.activity === undefined ? undefined : shapes.find((shape) => isEndpoint(shape.member, client.endpoint));
+    // On the side where its link does not pass, unless the words of the client before it are there.
+    above &&= target !== undefined && target.place.y > place.y;
+    const label = clientLabel(place, ring.compact || hasCorners(ring), above);
+    const room = (places[at + 1]?.x ?? ring.width + CLIENT_BOX.left) - place.x - ROW.mark;
+    const others = places.filter((_, other) => other !== at && other < shown.length);
+    return {
+      client,
+      place,
+      label,
+      characters: charactersOf(label, ring, shapes, others),
+      nameCharacters: ring.compact ? Math.max(CHARACTERS.least, Math.floor(room / characterOf(ring))) : CHARACTERS.most,
+      link:
+        target === undefined
+          ? undefined
+          : [rounded(towards(place, target.place, 14)), rounded(towards(target.place, place, target.radius + RING_GAP))],
+    };
+  });
+}

@@ -1,0 +1,70 @@
+/** What stands under the headline: the newest event, readable, and what a step did. */
+import { describe, expect, it } from 'vitest';
+import type { FeedFact, FeedItem } from '#protocol/feed.ts';
+import type { MessageView } from '#protocol/frame.ts';
+import { NOTHING_TOLD, tell, type Seen, type Telling } from '#web/features/cluster/newest-event.ts';
+
+const APPENDED: FeedFact = { type: 'appended', index: 9, count: 1, label: 'put a 1' };
+const SAVED: FeedFact = { type: 'saved', bytes: 40, lastIndex: 9 };
+const APPLIED: FeedFact = { type: 'applied', index: 9, label: 'put a 1', revision: 2 };
+const COMMITTED: FeedFact = { type: 'committed', index: 9, holders: ['etcd-1', 'etcd-2'] };
+
+const item = (seq: number, fact: FeedFact, at = seq): FeedItem => ({ seq, id: seq, cause: 0, at, member: 'etcd-1', term: 2, fact });
+const seen = (feed: readonly FeedItem[], rest: Partial<Seen> = {}): Seen => ({
+  generation: 1,
+  feed,
+  now: feed.at(-1)?.at ?? 0,
+  playing: true,
+  messages: [],
+  ...rest,
+});
+const told = ({ event }: Telling): string | undefined => (event?.type === 'fact' ? event.item.fact.type : event?.type);
+const heartbeat: MessageView = {
+  id: 5,
+  from: 'etcd-1',
+  to: 'etcd-2',
+  kind: 'heartbeat',
+  sentAt: 10,
+  arrivesAt: 20,
+  lost: undefined,
+  term: 2,
+  entries: 0,
+  fields: [],
+};
+
+describe('the newest event', () => {
+  it('stays until it can have been read, and then the newest of what matters follows', () => {
+    const first = tell(NOTHING_TOLD, seen([item(1, APPENDED)]), 0);
+    const feed = [item(1, APPENDED), item(2, SAVED), item(3, APPLIED)];
+    const soon = tell(first, seen(feed), 100);
+    expect(told(soon)).toBe('appended');
+    expect(told(tell(soon, seen(feed), 2_000))).toBe('saved');
+  });
+
+  it('does not change when nothing happens', () => {
+    const first = tell(NOTHING_TOLD, seen([item(1, APPENDED)]), 0);
+    const later = tell(first, seen([item(1, APPENDED)], { now: 900 }), 60_000);
+    expect(later.event).toBe(first.event);
+  });
+
+  it('says at once what a step did, and of one instant what matters most', () => {
+    const before = tell(NOTHING_TOLD, seen([item(1, SAVED)], { playing: false }), 0);
+    const feed = [item(1, SAVED), item(2, APPENDED), item(3, COMMITTED, 7), item(4, APPLIED, 7)];
+    expect(told(tell(before, seen(feed, { playing: false }), 1))).toBe('committed');
+  });
+
+  it('tells of a message when a step moved no more than that', () => {
+    const feed = [item(1, SAVED)];
+    const before = tell(NOTHING_TOLD, seen(feed, { playing: false, now: 9 }), 0);
+    const sent = tell(before, seen(feed, { playing: false, now: 10, messages: [heartbeat] }), 1);
+    expect(told(sent)).toBe('sent');
+    expect(told(tell(sent, seen(feed, { playing: false, now: 20 }), 2))).toBe('arrived');
+  });
+
+  it('tells what was newest at an instant of the past, and begins anew with another run', () => {
+    const feed = [item(1, APPENDED), item(2, COMMITTED)];
+    const end = tell(NOTHING_TOLD, seen(feed), 0);
+    expect(told(tell(end, seen(feed.slice(0, 1), { playing: false }), 1))).toBe('appended');
+    expect(told(tell(end, seen([], { generation: 2 }), 1))).toBeUndefined();
+  });
+});

@@ -1,0 +1,53 @@
+/** The answers to a question, by click or number key; then what the run made of them. */
+
+import type { JSX } from 'react';
+import type { LessonView } from '#protocol/lesson.ts';
+import { Sentence } from '#web/features/course/Sentence.tsx';
+import { useActions, useWords } from '#web/shared/hooks/playground-context.ts';
+
+/** What was clicked, and what was true. */
+function Clicked({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
+  const words = useWords().lesson;
+  const { chosen, right, click } = lesson;
+  if (chosen === undefined || click === undefined) return undefined;
+  const name = (what: string): string => (click === 'entry' ? words.entry(what) : what);
+  const state = right === undefined ? 'open' : right === chosen ? 'true' : 'false';
+  return (
+    <p className="lesson-clicked" data-state={state}>
+      {words.chosen(name(chosen))} {right !== undefined && (right === chosen ? words.right : words.was(name(right)))}
+    </p>
+  );
+}
+
+export function Answers({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
+  const words = useWords().lesson;
+  const { answerLesson } = useActions();
+  const { answers, chosen, phase } = lesson;
+  if (answers.length === 0) return <Clicked lesson={lesson} />;
+  return (
+    <ol className="lesson-answers" aria-label={words.answers}>
+      {answers.map(({ text, isTrue }, i) => {
+        const isChosen = chosen === `${i + 1}`;
+        // What was neither chosen nor true needs no mark.
+        const state = isTrue === true ? 'true' : isTrue === false && isChosen ? 'false' : 'open';
+        return (
+          <li key={i}>
+            <button
+              type="button"
+              data-state={state}
+              aria-pressed={isChosen}
+              disabled={phase !== 'asking'}
+              onClick={() => answerLesson(`${i + 1}`)}
+            >
+              <kbd aria-hidden>{i + 1}</kbd>
+              <span>
+                <Sentence text={text} />
+                {state !== 'open' && <span className="lesson-verdict">{state === 'true' ? words.right : words.wrong}</span>}
+              </span>
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

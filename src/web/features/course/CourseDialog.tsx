@@ -1,0 +1,92 @@
+/** All lessons, chapter by chapter, with how far one came. */
+
+import { useRef, type JSX } from 'react';
+import { progressToFile } from '#web/store/saved/progress-file.ts';
+import type { LessonHead } from '#protocol/lesson.ts';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { numberOf } from '#web/features/course/Invitation.tsx';
+import { sayIn, Sentence } from '#web/features/course/Sentence.tsx';
+import { useHeads } from '#web/features/course/use-heads.ts';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { FileInput } from '#web/shared/components/FileInput.tsx';
+import { saveFile } from '#web/shared/save-file.ts';
+import '#web/features/course/lesson.css';
+
+function Lesson({ head }: { readonly head: LessonHead }): JSX.Element {
+  const words = useWords().lesson;
+  const progress = useView((state) => state.course.lessons[head.name]);
+  const opening = useView((state) => state.lessonOpening);
+  const { openLesson } = useActions();
+  const isBegun = progress !== undefined && progress.beat > 0;
+  return (
+    <li>
+      <span className="lesson-number">{head.isQuiz ? '?' : numberOf(head.name)}</span>
+      <span>
+        <Sentence text={head.title} />
+      </span>
+      <span className="quiet">{progress?.done === true ? words.done : isBegun ? words.place(progress.beat + 1, head.beats) : ''}</span>
+      <button type="button" className="button" disabled={opening !== undefined} onClick={() => openLesson(head.name)}>
+        {isBegun ? words.resume : words.open}
+      </button>
+    </li>
+  );
+}
+
+/** Progress as a file: out, and in again. */
+function Progress(): JSX.Element {
+  const words = useWords();
+  const course = useView((state) => state.course);
+  const unopened = useView((state) => state.unopened);
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <section className="course-progress">
+      <p className="quiet">{words.lesson.progress}</p>
+      <button type="button" className="button" onClick={() => saveFile('course.json', progressToFile(course), 'application/json')}>
+        {words.lesson.saveProgress}
+      </button>
+      <button type="button" className="button" onClick={() => input.current?.click()}>
+        {words.lesson.readProgress}
+      </button>
+      <FileInput input={input} label={words.lesson.readProgress} />
+      {unopened !== undefined && <p role="alert">{words.files.notOpened(unopened.name, unopened.reason)}</p>}
+    </section>
+  );
+}
+
+export function CourseDialog(): JSX.Element {
+  const words = useWords().lesson;
+  const language = useView((state) => state.language);
+  const { showSheets } = useActions();
+  const heads = useHeads();
+  const loadFailed = useView((state) => state.loadFailed);
+  const chapterOf = ({ chapter }: LessonHead): string => (chapter === undefined ? '' : sayIn(chapter, language)[1]);
+  const chapters = [...new Set(heads?.map(chapterOf))];
+  return (
+    <Dialog title={words.course} isTall>
+      <p>{words.about}</p>
+      {heads === undefined && !loadFailed && <p className="quiet">{words.listing}</p>}
+      <Progress />
+      {chapters.map((chapter) => (
+        <section key={chapter} className="course-chapter">
+          <header>
+            <h3>{chapter}</h3>
+            <button
+              type="button"
+              className="text-button"
+              onClick={() => showSheets((heads ?? []).filter((head) => chapterOf(head) === chapter).map(({ name }) => name))}
+            >
+              {words.paper}
+            </button>
+          </header>
+          <ol>
+            {heads
+              ?.filter((head) => chapterOf(head) === chapter)
+              .map((head) => (
+                <Lesson key={head.name} head={head} />
+              ))}
+          </ol>
+        </section>
+      ))}
+    </Dialog>
+  );
+}

@@ -1,0 +1,58 @@
+/** Defects and surprises of etcd, each as a short run to open, or to hand on as a link. */
+
+import { useState, type JSX } from 'react';
+import type { LessonHead } from '#protocol/lesson.ts';
+import { DEFECT_IDS } from '#protocol/defects.ts';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { Sentence } from '#web/features/course/Sentence.tsx';
+import { useHeads } from '#web/features/course/use-heads.ts';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import '#web/features/course/lesson.css';
+import '#web/shared/styles/share.css';
+
+function Defect({ head, onSaid }: { readonly head: LessonHead; readonly onSaid: (text: string) => void }): JSX.Element {
+  const words = useWords();
+  const { copy, lessonLink, openLesson } = useActions();
+  const opening = useView((state) => state.lessonOpening !== undefined);
+  const number = head.name.replace('issue-', '');
+  const copyLink = async (): Promise<void> => {
+    if (await copy(lessonLink(head.name, 0))) onSaid(words.share.copied);
+  };
+  return (
+    <li className="scenario">
+      <h3>
+        <Sentence text={head.title} />
+      </h3>
+      <div className="share-row">
+        <button type="button" className="button button-strong" disabled={opening} onClick={() => openLesson(head.name, 0)}>
+          {words.scenarios.open}
+        </button>
+        <button type="button" className="button" onClick={() => void copyLink()}>
+          {words.scenarios.copyLink}
+        </button>
+        <a href={`https://github.com/etcd-io/etcd/issues/${number}`} target="_blank" rel="noreferrer">
+          {words.lesson.defects.issue(number)}
+        </a>
+      </div>
+    </li>
+  );
+}
+
+export function DefectsDialog(): JSX.Element {
+  const words = useWords().lesson;
+  const heads = useHeads(DEFECT_IDS);
+  const [said, setSaid] = useState('');
+  return (
+    <Dialog title={words.defects.title} isTall>
+      <p>{words.defects.about}</p>
+      <p className="share-said" role="status">
+        {heads === undefined ? words.listing : said}
+      </p>
+      <ul className="scenarios">
+        {heads?.map((head) => (
+          <Defect key={head.name} head={head} onSaid={setSaid} />
+        ))}
+      </ul>
+    </Dialog>
+  );
+}

@@ -1,0 +1,52 @@
+/** A drill: what was lost on the way, or else one's own commands beside the fewest that are known to do it. */
+
+import type { JSX } from 'react';
+import type { LessonView } from '#protocol/lesson.ts';
+import { useActions, useWords } from '#web/shared/hooks/playground-context.ts';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+
+export function Loss({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
+  const { lesson: words, names } = useWords();
+  const { openLesson } = useActions();
+  const { lost, name, beat, phase } = lesson;
+  if (lost.length === 0 || phase === 'standing') return undefined;
+  return (
+    <div className="lesson-loss" role="alert">
+      <p>{words.lost(names(lost))}</p>
+      {name !== '' && (
+        <button type="button" className="button" onClick={() => openLesson(name, beat)}>
+          {words.again}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function Way({ title, lines }: { readonly title: string; readonly lines: readonly string[] }): JSX.Element {
+  return (
+    <section>
+      <h3>{title}</h3>
+      <ol>
+        {lines.map((line, i) => (
+          <li key={i}>
+            <code>
+              <CommandLine line={line} />
+            </code>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+export function DoneWays({ ways }: Pick<LessonView, 'ways'>): JSX.Element | undefined {
+  const words = useWords().lesson;
+  if (ways === undefined) return undefined;
+  const { own, known } = ways;
+  return (
+    <div className="lesson-ways">
+      <Way title={words.ownWay(own.length)} lines={own} />
+      <Way title={words.knownWay(Math.min(own.length, known.length))} lines={own.length < known.length ? own : known} />
+    </div>
+  );
+}

@@ -1,0 +1,43 @@
+/** The one thing that a first visit offers, and later the way back to a lesson that was left. */
+
+import type { JSX } from 'react';
+import type { PlaygroundState } from '#web/store/state.ts';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+
+/** Nobody has done anything yet, or begun a lesson. */
+export const isInvited = ({ course, lesson, mode, preferences }: PlaygroundState): boolean =>
+  mode === 'page' && lesson === undefined && !course.declined && Object.keys(course.lessons).length === 0 && preferences.seen.length === 0;
+
+export function Invitation(): JSX.Element {
+  const words = useWords().lesson;
+  const { declineCourse, openLesson } = useActions();
+  const opening = useView((state) => state.lessonOpening !== undefined);
+  return (
+    <p className="told hint">
+      <span>{opening ? words.opening : words.invitation}</span>
+      <button type="button" className="button button-strong" disabled={opening} onClick={() => openLesson()}>
+        {words.begin}
+      </button>
+      <button type="button" className="text-button" disabled={opening} onClick={declineCourse}>
+        {words.decline}
+      </button>
+    </p>
+  );
+}
+
+/** Back to where a lesson was left. */
+export function LessonButton(): JSX.Element | undefined {
+  const words = useWords().lesson;
+  const { openLesson } = useActions();
+  const last = useView((state) => (state.lesson === undefined ? state.course.last : undefined));
+  const opening = useView((state) => state.lessonOpening !== undefined);
+  if (last === undefined) return undefined;
+  return (
+    <button type="button" className="button" disabled={opening} onClick={() => openLesson(last)}>
+      {words.goOn(numberOf(last))}
+    </button>
+  );
+}
+
+/** Lessons are named by their place in the course. */
+export const numberOf = (name: string): string => `${Number.parseInt(name, 10) || name}`;

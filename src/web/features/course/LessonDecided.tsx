@@ -1,0 +1,36 @@
+/** Asks when the outcome of a beat was decided, and has the answer beside the lesson. */
+
+import type { JSX } from 'react';
+import type { AskedOutcome } from '#protocol/why/decided.ts';
+import type { Frame } from '#protocol/frame.ts';
+import type { DecidedQuestion } from '#protocol/lesson.ts';
+import { AskDecided, DecidedPanel } from '#web/features/analysis/explain/Decided.tsx';
+import { useView } from '#web/shared/hooks/playground-context.ts';
+
+interface Outcome {
+  readonly asked: AskedOutcome;
+  /** Virtual µs. */
+  readonly at: number;
+}
+
+function outcomeOf({ members, safety, now }: Frame, about: DecidedQuestion): Outcome | undefined {
+  if (about === 'leader') {
+    const [leader] = members.filter(({ life, role }) => life === 'up' && role === 'leader').toSorted((a, b) => b.term - a.term);
+    return leader && { asked: { type: 'leader', member: leader.name, term: leader.term }, at: now };
+  }
+  const fallen = safety.flatMap(({ property, violation }) => (violation === undefined ? [] : [{ property, at: violation.at }]));
+  const [first] = fallen.toSorted((a, b) => a.at - b.at);
+  return first && { asked: { type: 'guarantee', property: first.property }, at: first.at };
+}
+
+export function LessonDecided({ about }: { readonly about: DecidedQuestion }): JSX.Element {
+  const frame = useView((state) => state.frame);
+  const isAsked = useView((state) => state.decided !== undefined);
+  const outcome = frame && outcomeOf(frame, about);
+  return (
+    <>
+      {outcome !== undefined && !isAsked && <AskDecided {...outcome} />}
+      <DecidedPanel isOfLesson />
+    </>
+  );
+}

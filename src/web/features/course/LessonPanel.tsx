@@ -1,0 +1,247 @@
+/**
+ * The lesson beside the stage: where one is, one sentence or question, what can be chosen, and once the run has shown
+ * it, why.
+ */
+
+import { lazy, useEffect, useRef, useState, type JSX } from 'react';
+import { isOfCourse, type LessonText, type LessonView } from '#protocol/lesson.ts';
+import { isDefect } from '#protocol/defects.ts';
+import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
+import { Answers } from '#web/features/course/Answers.tsx';
+import { DoneWays, Loss } from '#web/features/course/DoneWays.tsx';
+import { Poll } from '#web/features/course/Poll.tsx';
+import { QuizResult } from '#web/features/course/QuizResult.tsx';
+import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
+import { sayIn, Sentence } from '#web/features/course/Sentence.tsx';
+import { useNextLesson } from '#web/features/course/use-heads.ts';
+import { LessonDecided } from '#web/features/course/LessonDecided.tsx';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import '#web/features/course/lesson.css';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+
+const Turn = lazy(async () => ({ default: (await import('#web/features/takeover/Turn.tsx')).Turn }));
+
+/** The member that the lesson hands over, if it does. */
+function Taken(): JSX.Element | undefined {
+  const takeover = useView((state) => state.takeover);
+  return (
+    takeover && (
+      <LazyPart>
+        <Turn takeover={takeover} />
+      </LazyPart>
+    )
+  );
+}
+
+/** One bar for each beat. */
+function Beats({ beat, beats }: Pick<LessonView, 'beat' | 'beats'>): JSX.Element {
+  return (
+    <div className="lesson-beats" aria-hidden>
+      {Array.from({ length: beats }, (_, i) => (
+        <i key={i} data-at={i < beat ? 'seen' : i === beat ? 'here' : 'ahead'} />
+      ))}
+    </div>
+  );
+}
+
+/** What is to be done now, in a few words. */
+function Cue({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
+  const words = useWords().lesson;
+  const { phase, type, click } = lesson;
+  const isTaken = useView((state) => state.takeover !== undefined);
+  // What is to be done then, the member is asked.
+  if (isTaken && phase === 'doing') return undefined;
+  const text =
+    phase === 'playing'
+      ? words.watch
+      : phase === 'doing'
+        ? words.doing
+        : phase === 'standing' && type === 'do'
+          ? words.reached
+          : phase === 'asking' && click !== undefined
+            ? click === 'member'
+              ? words.clickMember
+              : words.clickEntry
+            : undefined;
+  return text === undefined ? undefined : <p className={phase === 'standing' ? 'lesson-cue lesson-reached' : 'lesson-cue'}>{text}</p>;
+}
+
+function Help({ lesson }: { readonly lesson: LessonView }): JSX.Element {
+  const words = useWords().lesson;
+  const { showWay } = useActions();
+  const [open, setOpen] = useState(false);
+  return (
+    <div className="lesson-help">
+      {open && lesson.hint !== undefined && (
+        <p>
+          <Sentence text={lesson.hint} />
+        </p>
+      )}
+      <div className="choice">
+        {!open && lesson.hint !== undefined && (
+          <button type="button" className="button" onClick={() => setOpen(true)}>
+            {words.hint}
+          </button>
+        )}
+        <button type="button" className="button" onClick={showWay}>
+          {words.showWay}
+        </button>
+      </div>
+    </div>
+  );
+}
+
+/** Where it can be read: an address is one that can be followed. */
+function Source({ text }: { readonly text: LessonText }): JSX.Element {
+  const { issue } = useWords().lesson.defects;
+  const [, number] = /^https:\/\/github\.com\/etcd-io\/etcd\/issues\/(\d+)$/.exec(text['en'] ?? '') ?? [];
+  if (number === undefined) return <Sentence text={text} />;
+  return (
+    <a href={text['en']} target="_blank" rel="noreferrer">
+      {issue(number)}
+    </a>
+  );
+}
+
+/** Why it went so. */
+function Because({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
+  const words = useWords().lesson;
+  const ask = useWords().controls.commands.possible;
+  const { seek, drawText } = useActions();
+  const { because, moment, source, idea, draw, decided } = lesson;
+  return (
+    <div className="lesson-new">
+      {idea !== undefined && (
+        <p className="lesson-idea">
+          <Sentence text={idea} />
+        </p>
+      )}
+      {(because !== undefined || moment !== undefined) && (
+        <div className="lesson-because">
+          {because !== undefined && (
+            <p>
+              <Sentence text={because} />
+            </p>
+          )}
+          <p className="lesson-source">
+            {moment !== undefined && (
+              <button type="button" className="link-button" onClick={() => seek(moment)}>
+                {words.moment}
+              </button>
+            )}
+            {source !== undefined && <Source text={source} />}
+          </p>
+        </div>
+      )}
+      {draw !== undefined && (
+        <button type="button" className="button" onClick={() => drawText(draw)}>
+          {ask}
+        </button>
+      )}
+      {decided !== undefined && <LessonDecided about={decided} />}
+    </div>
+  );
+}
+
+/** What the clients of this beat were told. */
+function Answered({ heard }: Pick<LessonView, 'heard'>): JSX.Element | undefined {
+  const words = useWords().lesson;
+  if (heard.length === 0) return undefined;
+  return (
+    <dl className="lesson-heard" aria-label={words.heard}>
+      {heard.map(({ client, line, answer, isError }, i) => (
+        <div key={i}>
+          <dt>
+            {client}{' '}
+            <code>
+              <CommandLine line={line} />
+            </code>
+          </dt>
+          <dd data-error={isError}>{answer.trim()}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+/** The way on, and out. */
+function Ways({ lesson }: { readonly lesson: LessonView }): JSX.Element {
+  const words = useWords().lesson;
+  const { leaveLesson, nextBeat, revealAnswer, show } = useActions();
+  const waits = useView((state) => state.mode === 'room' && state.lesson?.phase === 'asking');
+  const opening = useView((state) => state.lessonOpening !== undefined);
+  const language = useView((state) => state.language);
+  const { beat, beats, phase, name } = lesson;
+  const isLast = beat + 1 === beats;
+  const list = name === '' || isOfCourse(name) ? 'course' : isDefect(name) ? 'defects' : 'scenarios';
+  const next = useNextLesson(name, isLast);
+  const on = !isLast ? words.next : next === undefined ? words.end : words.nextLesson(sayIn(next.title, language)[1]);
+  return (
+    <footer>
+      {isLast && (
+        <button type="button" className="text-button" onClick={() => show(list)}>
+          {{ course: words.all, defects: words.defects.all, scenarios: words.allScenarios }[list]}
+        </button>
+      )}
+      <button type="button" className="text-button" onClick={leaveLesson}>
+        {isLast ? words.keep : words.leave}
+      </button>
+      {waits ? (
+        <button type="button" className="button button-strong lesson-next" onClick={revealAnswer}>
+          <span>{words.reveal}</span> <kbd aria-hidden>↵</kbd>
+        </button>
+      ) : (
+        <button type="button" className="button button-strong lesson-next" disabled={phase !== 'standing' || opening} onClick={nextBeat}>
+          <span>{opening ? words.opening : on}</span> <kbd aria-hidden>↵</kbd>
+        </button>
+      )}
+    </footer>
+  );
+}
+
+export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.Element {
+  const words = useWords().lesson;
+  const opening = useView((state) => state.lessonOpening !== undefined);
+  const inRoom = useView((state) => state.mode === 'room');
+  const body = useRef<HTMLDivElement>(null);
+  const { beat, beats, type, phase, chapter, title, text } = lesson;
+  useEffect(() => {
+    body.current?.scrollTo({ top: 0 });
+  }, [beat]);
+  useEffect(() => {
+    // Of a beat that only explains, the heading is new too.
+    if (phase === 'standing' && type !== 'understand') scrollToNew(body.current, body.current?.querySelector('.lesson-new') ?? null);
+  }, [beat, type, phase]);
+  return (
+    <section className="card lesson sheet" aria-label={words.region} data-phase={phase}>
+      <header>
+        <p>
+          {chapter !== undefined && (
+            <>
+              <Sentence text={chapter} /> ·{' '}
+            </>
+          )}
+          <Sentence text={title} />
+        </p>
+        <span>{words.place(beat + 1, beats)}</span>
+      </header>
+      <Beats beat={beat} beats={beats} />
+      <div className="lesson-body" ref={body} aria-live="polite" aria-busy={opening}>
+        <h2>
+          <Sentence text={text} />
+        </h2>
+        {inRoom && lesson.answers.length > 0 ? <Poll lesson={lesson} /> : <Answers lesson={lesson} />}
+        <Taken />
+        <Cue lesson={lesson} />
+        {phase === 'doing' && <Help key={beat} lesson={lesson} />}
+        <Loss lesson={lesson} />
+        <DoneWays ways={lesson.ways} />
+        <Because lesson={lesson} />
+        <Answered heard={lesson.heard} />
+        {lesson.asked.length > 0 && <QuizResult asked={lesson.asked} />}
+        {lesson.isAnew && <p className="quiet">{words.isAnew}</p>}
+      </div>
+      <Ways lesson={lesson} />
+    </section>
+  );
+}

@@ -1,0 +1,59 @@
+/**
+ * A question before a class: how many raised their hands for each answer, and beside that what the run made of them.
+ * The answer waits for the teacher.
+ */
+
+import type { CSSProperties, JSX, KeyboardEvent } from 'react';
+import type { LessonView } from '#protocol/lesson.ts';
+import { Sentence } from '#web/features/course/Sentence.tsx';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+
+const HANDS_MAX = 999;
+
+/** Enter goes on to the next answer, and from the last one to the button that shows what happens. */
+function goOn(event: KeyboardEvent<HTMLInputElement>): void {
+  if (event.key !== 'Enter') return;
+  const panel = event.currentTarget.closest('.lesson');
+  const fields = [...(panel?.querySelectorAll<HTMLElement>('.lesson-hands input, .lesson-next') ?? [])];
+  fields[fields.indexOf(event.currentTarget) + 1]?.focus();
+  event.preventDefault();
+}
+
+export function Poll({ lesson }: { readonly lesson: LessonView }): JSX.Element {
+  const words = useWords().lesson;
+  const { countHands } = useActions();
+  const hands = useView((state) => state.hands);
+  const { answers, phase } = lesson;
+  const all = hands.reduce((sum, count) => sum + count, 0);
+  return (
+    <ol className="lesson-answers lesson-poll" aria-label={words.answers}>
+      {answers.map(({ text, isTrue }, i) => {
+        const count = hands[i] ?? 0;
+        // A custom property has no place in the type of styles.
+        const style = { '--share': all === 0 ? 0 : count / all } as CSSProperties; // as said above
+        return (
+          <li key={i} data-state={isTrue === true ? 'true' : 'open'} style={style}>
+            <kbd aria-hidden>{i + 1}</kbd>
+            <span>
+              <Sentence text={text} />
+              {isTrue === true && <span className="lesson-verdict">{words.right}</span>}
+            </span>
+            <label className="lesson-hands">
+              <span className="visually-hidden">{words.hands(i + 1)}</span>
+              <input
+                type="number"
+                min={0}
+                max={HANDS_MAX}
+                value={count === 0 ? '' : count}
+                placeholder="0"
+                readOnly={phase !== 'asking'}
+                onChange={(event) => countHands(i, Math.min(HANDS_MAX, Math.max(0, Math.round(Number(event.target.value)) || 0)))}
+                onKeyDown={goOn}
+              />
+            </label>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

@@ -1,0 +1,59 @@
+/**
+ * The last page of a quiz: what was known at the first try, and what deserves another look, with the lessons that
+ * explain it.
+ */
+
+import type { JSX } from 'react';
+import type { LessonView, QuizQuestion } from '#protocol/lesson.ts';
+import { numberOf } from '#web/features/course/Invitation.tsx';
+import { Sentence } from '#web/features/course/Sentence.tsx';
+import { useHeads } from '#web/features/course/use-heads.ts';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+
+export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
+  const words = useWords().lesson;
+  const { openLesson } = useActions();
+  const answers = useView((state) => state.firstAnswers);
+  const opening = useView((state) => state.lessonOpening !== undefined);
+  const heads = useHeads([...new Set(asked.flatMap(({ again }) => again))]);
+  const of = (right: boolean | undefined): readonly QuizQuestion[] => asked.filter(({ beat }) => answers[beat] === right);
+  const answered = asked.length - of(undefined).length;
+  const groups = [
+    { title: words.lookAgain, questions: of(false) },
+    { title: words.unasked, questions: of(undefined) },
+    { title: words.known, questions: of(true) },
+  ];
+  return (
+    <div className="quiz-result">
+      {answered > 0 && <p className="quiz-score">{words.score(of(true).length, answered)}</p>}
+      {groups
+        .filter(({ questions }) => questions.length > 0)
+        .map(({ title, questions }) => (
+          <section key={title}>
+            <h3>{title}</h3>
+            <ul>
+              {questions.map(({ beat, text, again }) => (
+                <li key={beat}>
+                  <Sentence text={text} />
+                  {answers[beat] !== true &&
+                    heads
+                      ?.filter(({ name }) => again.includes(name))
+                      .map((head) => (
+                        <button
+                          key={head.name}
+                          type="button"
+                          className="link-button"
+                          disabled={opening}
+                          onClick={() => openLesson(head.name, 0)}
+                        >
+                          {numberOf(head.name)} <Sentence text={head.title} />
+                        </button>
+                      ))}
+                </li>
+              ))}
+            </ul>
+          </section>
+        ))}
+    </div>
+  );
+}

@@ -1,0 +1,35 @@
+/** What a lesson says, in the language of the page if the lesson has it, else in its own. */
+
+import type { JSX } from 'react';
+import type { Language } from '#web/store/saved/preferences.ts';
+import type { LessonText } from '#protocol/lesson.ts';
+import { useView } from '#web/shared/hooks/playground-context.ts';
+
+/** The text for a reader, and the tag of its language. */
+export function sayIn(text: LessonText, language: Language): readonly [tag: string, said: string] {
+  const said = Object.entries(text);
+  return said.find(([tag]) => tag.split('-')[0] === language) ?? said[0] ?? [language, ''];
+}
+
+/** Names of members, which do not break at their hyphen. */
+const NAME = /(etcd-\d+)/u;
+
+export function Sentence({ text }: { readonly text: LessonText }): JSX.Element {
+  const [tag, said] = sayIn(
+    text,
+    useView((state) => state.language),
+  );
+  return (
+    <span lang={tag}>
+      {said.split(NAME).map((part, at) =>
+        at % 2 === 0 ? (
+          part
+        ) : (
+          <span key={at} className="whole-name">
+            {part}
+          </span>
+        ),
+      )}
+    </span>
+  );
+}

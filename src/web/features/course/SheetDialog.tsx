@@ -1,0 +1,134 @@
+/**
+ * Lessons on paper, for who teaches them: plan, questions, answers, times, and the link for the class. What is printed
+ * is this alone (sheet.css).
+ */
+
+import { useEffect, useState, type JSX } from 'react';
+import type { LessonSheet, SheetBeat } from '#protocol/lesson.ts';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { numberOf } from '#web/features/course/Invitation.tsx';
+import { Sentence } from '#web/features/course/Sentence.tsx';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { QrPicture } from '#web/shared/components/QrCode.tsx';
+import '#web/features/course/sheet.css';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+
+const minutesOf = (beats: readonly SheetBeat[]): number =>
+  Math.max(1, Math.round(beats.reduce((sum, { seconds }) => sum + seconds, 0) / 60));
+
+function Row({ beat }: { readonly beat: SheetBeat }): JSX.Element {
+  const words = useWords().lesson;
+  return (
+    <li>
+      <p>
+        <b>{words.kinds[beat.type]}</b> <Sentence text={beat.text} />
+      </p>
+      {beat.answers.length > 0 && (
+        <ol>
+          {beat.answers.map(({ text, idea, isTrue }, i) => (
+            <li key={i} data-true={isTrue}>
+              {isTrue ? '✓ ' : ''}
+              <Sentence text={text} />
+              {idea !== undefined && (
+                <small>
+                  {' '}
+                  <Sentence text={idea} />
+                </small>
+              )}
+            </li>
+          ))}
+        </ol>
+      )}
+      {beat.clicked !== undefined && <p>✓ {words.clickOn(beat.clicked)}</p>}
+      {beat.way.length > 0 && (
+        <p>
+          {words.way}{' '}
+          <code>
+            <CommandLine line={beat.way.join('; ')} />
+          </code>
+        </p>
+      )}
+      {beat.because !== undefined && (
+        <p className="sheet-because">
+          <Sentence text={beat.because} />
+        </p>
+      )}
+    </li>
+  );
+}
+
+function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
+  const words = useWords().lesson;
+  const { lessonLink } = useActions();
+  const { name, title, belief, source, beats } = sheet;
+  const link = lessonLink(name, 0);
+  return (
+    <article>
+      <header>
+        <div>
+          <h3>
+            {numberOf(name)} <Sentence text={title} />
+          </h3>
+          <p>{words.minutes(minutesOf(beats))}</p>
+          {belief !== undefined && (
+            <p>
+              {words.beliefOf} <Sentence text={belief} />
+            </p>
+          )}
+          {source !== undefined && (
+            <p>
+              <Sentence text={source} />
+            </p>
+          )}
+          <p className="mono">{link}</p>
+        </div>
+        <QrPicture text={link} label={words.linkQr} />
+      </header>
+      <ol className="sheet-beats">
+        {beats.map((beat, i) => (
+          <Row key={i} beat={beat} />
+        ))}
+      </ol>
+    </article>
+  );
+}
+
+export function SheetDialog(): JSX.Element {
+  const words = useWords().lesson;
+  const { lessonSheet } = useActions();
+  const names = useView((state) => state.printed);
+  const [sheets, setSheets] = useState<readonly LessonSheet[]>([]);
+  const [done, setDone] = useState(0);
+  useEffect(() => {
+    let here = true;
+    const find = async (): Promise<void> => {
+      for (const name of names) {
+        const sheet = await lessonSheet(name);
+        if (!here) return;
+        if (sheet !== undefined) setSheets((before) => [...before.filter((each) => each.name !== name), sheet]);
+        setDone((before) => before + 1);
+      }
+    };
+    void find();
+    return () => {
+      here = false;
+    };
+  }, [lessonSheet, names]);
+  const isReady = done >= names.length;
+  return (
+    <Dialog title={words.sheet} isTall>
+      <p>{words.sheetAbout}</p>
+      <p className="sheet-print">
+        <button type="button" className="button button-strong" disabled={!isReady} onClick={() => window.print()}>
+          {words.print}
+        </button>
+        {!isReady && <span role="status">{words.sheetWorking(done, names.length)}</span>}
+      </p>
+      <div className="sheets">
+        {sheets.map((sheet) => (
+          <Sheet key={sheet.name} sheet={sheet} />
+        ))}
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,14 @@
+/** What is new in the panel is seen: as much of it as there is room for, from its beginning. */
+
+import { reducedMotion } from '#web/shared/hooks/frame-ticker.ts';
+
+const GAP = 6;
+
+export function scrollToNew(scroller: HTMLElement | null, news: Element | null): void {
+  if (scroller === null || news === null) return;
+  const [frame, box] = [scroller.getBoundingClientRect(), news.getBoundingClientRect()];
+  const hidden = box.bottom + GAP - frame.bottom;
+  if (hidden <= 0) return;
+  const behavior = reducedMotion().matches ? 'auto' : 'smooth';
+  scroller.scrollBy({ top: Math.min(hidden, box.top - frame.top - GAP), behavior });
+}

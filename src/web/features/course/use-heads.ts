@@ -1,0 +1,39 @@
+/** Titles of lessons, fetched while they are wanted. */
+
+import { useEffect, useState } from 'react';
+import type { LessonHead } from '#protocol/lesson.ts';
+import { useActions } from '#web/shared/hooks/playground-context.ts';
+
+/** The lesson that follows one, once that is at its end. */
+export function useNextLesson(name: string, isWanted: boolean): LessonHead | undefined {
+  const { lessonAfter } = useActions();
+  const [found, setFound] = useState<{ readonly after: string; readonly head: LessonHead | undefined }>();
+  useEffect(() => {
+    let here = true;
+    if (isWanted && name !== '')
+      void lessonAfter(name).then((head) => {
+        if (here) setFound({ after: name, head });
+      });
+    return () => {
+      here = false;
+    };
+  }, [lessonAfter, name, isWanted]);
+  return isWanted && found?.after === name ? found.head : undefined;
+}
+
+/** All lessons of the course, or those that are named; undefined until they are there. */
+export function useHeads(names?: readonly string[]): readonly LessonHead[] | undefined {
+  const { lessonHeads } = useActions();
+  const [heads, setHeads] = useState<readonly LessonHead[]>();
+  const wanted = names?.join();
+  useEffect(() => {
+    let here = true;
+    void lessonHeads(wanted?.split(',').filter((name) => name !== '')).then((found) => {
+      if (here) setHeads(found);
+    });
+    return () => {
+      here = false;
+    };
+  }, [lessonHeads, wanted]);
+  return heads;
+}

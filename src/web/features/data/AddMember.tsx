@@ -1,0 +1,38 @@
+/** Adds a member that somebody starts elsewhere: its name and address are theirs to choose. */
+
+import { useState, type JSX, type SubmitEvent } from 'react';
+import { utf8 } from '#base/bytes.ts';
+import { shellWord } from '#protocol/data/byte-text.ts';
+import { TextField } from '#web/shared/components/TextField.tsx';
+import { useDataWords, useLines } from '#web/features/data/parts/use-data.ts';
+
+const isVoter = ({ submitter }: globalThis.SubmitEvent): boolean => submitter instanceof HTMLButtonElement && submitter.value === 'voter';
+
+export function AddMember({ voters }: { readonly voters: number }): JSX.Element {
+  const { members: words } = useDataWords();
+  const { etcdctl, run } = useLines('members');
+  const [name, setName] = useState('');
+  const [url, setUrl] = useState('http://');
+  const line = (...flags: readonly string[]): string =>
+    etcdctl('member', 'add', shellWord(utf8(name)), ...flags, `--peer-urls=${shellWord(utf8(url))}`);
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    run(line(...(isVoter(event.nativeEvent) ? [] : ['--learner'])));
+  };
+  return (
+    <form className="wizard" onSubmit={submit} aria-label={words.steps}>
+      <div className="fields fields-wrap">
+        <TextField label={words.newName} value={name} onChange={setName} required />
+        <TextField label={words.newPeer} value={url} onChange={setUrl} required />
+      </div>
+      <p className="quiet">{words.addExplained}</p>
+      <button type="submit" className="button button-strong" value="learner">
+        {words.asLearner}
+      </button>
+      <p className="quiet">{words.addVoterExplained(Math.floor((voters + 1) / 2) + 1)}</p>
+      <button type="submit" className="button" value="voter">
+        {words.asVoter}
+      </button>
+    </form>
+  );
+}

@@ -1,0 +1,19 @@
+/** The tab of etcd's data; its views are loaded when it is opened first. */
+
+import { lazy, type JSX } from 'react';
+import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
+import { useWords } from '#web/shared/hooks/playground-context.ts';
+
+const DataViews = lazy(async () => ({ default: (await import('#web/features/data/DataViews.tsx')).DataViews }));
+
+export function DataTab(): JSX.Element {
+  const words = useWords();
+  return (
+    <>
+      <h2 className="visually-hidden">{words.panels.data}</h2>
+      <LazyPart fallback={<p className="empty scroll">…</p>}>
+        <DataViews />
+      </LazyPart>
+    </>
+  );
+}

@@ -1,0 +1,107 @@
+/** The buttons that open the data views, and the one that is open. Loaded when the tab is opened first. */
+
+import { useEffect, useRef, useState, type JSX } from 'react';
+import { viewsOf, type DataView } from '#protocol/data/data-view.ts';
+import { KeysView } from '#web/features/data/views/KeysView.tsx';
+import { LeasesView } from '#web/features/data/views/LeasesView.tsx';
+import { LoadView } from '#web/features/data/views/LoadView.tsx';
+import { MembersView } from '#web/features/data/views/MembersView.tsx';
+import { RevisionsView } from '#web/features/data/views/RevisionsView.tsx';
+import { StorageView } from '#web/features/data/views/StorageView.tsx';
+import { TxnView } from '#web/features/data/views/TxnView.tsx';
+import { UsersView } from '#web/features/data/views/UsersView.tsx';
+import { useData, useDataMember, useDataWords, useFlags } from '#web/features/data/parts/use-data.ts';
+import { V2View } from '#web/features/data/views/V2View.tsx';
+import { WatcherCounts } from '#web/features/data/WatcherCounts.tsx';
+import { WatchersView } from '#web/features/data/views/WatchersView.tsx';
+import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import '#web/features/data/data.css';
+
+/** What most runs never use stays out of sight until it is asked for, or used. */
+const RARE: readonly DataView[] = ['users', 'v2'];
+
+/** Which of the rare views something can be seen in. */
+function useUsed(): ReadonlySet<DataView> {
+  const member = useDataMember();
+  const { internals } = useFlags();
+  // Elsewhere it would be asked of the whole cluster.
+  const isAsked = internals && member !== undefined;
+  const auth = useData(isAsked ? { type: 'auth', member: member.name } : undefined);
+  const v2 = useData(isAsked ? { type: 'v2', member: member.name } : undefined);
+  return new Set<DataView>([
+    ...(auth !== undefined && (auth.enabled || auth.users.length > 0 || auth.roles.length > 0) ? (['users'] as const) : []),
+    ...(v2?.enabled === true ? (['v2'] as const) : []),
+  ]);
+}
+
+function Body({ view }: { readonly view: DataView }): JSX.Element {
+  const { internals } = useFlags();
+  switch (view) {
+    case 'keys':
+      return <KeysView />;
+    case 'revisions':
+      return <RevisionsView />;
+    case 'watchers':
+      return internals ? <WatchersView /> : <WatcherCounts />;
+    case 'leases':
+      return <LeasesView />;
+    case 'txn':
+      return <TxnView />;
+    case 'members':
+      return <MembersView />;
+    case 'storage':
+      return <StorageView />;
+    case 'load':
+      return <LoadView />;
+    case 'users':
+      return <UsersView />;
+    case 'v2':
+      return <V2View />;
+  }
+}
+
+export function DataViews(): JSX.Element {
+  const words = useDataWords();
+  const wanted = useView((state) => state.data.view);
+  const { showData } = useActions();
+  const used = useUsed();
+  const [all, setAll] = useState(false);
+  const able = viewsOf(useFlags());
+  const view = able.includes(wanted) ? wanted : 'keys';
+  const shown = able.filter((each) => all || !RARE.includes(each) || used.has(each) || each === view);
+  const buttons = useRef<HTMLElement>(null);
+  useEffect(() => {
+    // On a phone the buttons are one row that scrolls. A page that has them further down stays at its top.
+    const current = buttons.current?.querySelector('[aria-current]');
+    if (view !== 'keys' || buttons.current?.scrollLeft !== 0) current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [view]);
+  return (
+    <>
+      <nav ref={buttons} className="data-tabs" aria-label={words.title}>
+        {shown.map((each) => (
+          <button
+            key={each}
+            type="button"
+            aria-current={each === view ? 'page' : undefined}
+            onClick={() => {
+              showData(each);
+            }}
+          >
+            {words.views[each]}
+          </button>
+        ))}
+        {shown.length < able.length && (
+          <button
+            type="button"
+            onClick={() => {
+              setAll(true);
+            }}
+          >
+            {words.more}
+          </button>
+        )}
+      </nav>
+      <Body key={view} view={view} />
+    </>
+  );
+}

@@ -1,0 +1,153 @@
+/** One key in full: its value as text, JSON or hex, what etcd keeps of it, and what can be done with it. */
+
+import { useEffect, useRef, useState, type JSX } from 'react';
+import { hexDump, prettyJson, showBytes, textOf } from '#protocol/data/byte-text.ts';
+import type { StoredKey } from '#protocol/data/data.ts';
+import { deleteLine, watchLine } from '#protocol/data/key-commands.ts';
+import { KeyHistory } from '#web/features/data/KeyHistory.tsx';
+import { PutForm } from '#web/features/data/parts/PutForm.tsx';
+import { useDataWords, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import { useValue } from '#web/features/data/parts/use-keys.ts';
+import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { Facts } from '#web/shared/components/Facts.tsx';
+
+type Format = 'text' | 'json' | 'hex';
+
+function shown(value: Uint8Array, format: Format): string {
+  if (format === 'json') return prettyJson(value) ?? showBytes(value);
+  return format === 'hex' ? hexDump(value) : showBytes(value);
+}
+
+interface KeyDetailProps {
+  readonly stored: StoredKey;
+  /** The revision at which the value is read; 0 for the newest. */
+  readonly revision: number;
+  readonly isGone: boolean;
+  readonly onClose: () => void;
+}
+
+export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps): JSX.Element {
+  const words = useDataWords();
+  const { writes, shell } = useFlags();
+  const { openInTerminal } = useActions();
+  const { etcdctl, run } = useLines('keys');
+  const whole = useValue(stored, revision, true);
+  const isLoaded = whole.isValueOmitted !== true;
+  const isJson = prettyJson(whole.value) !== undefined;
+  const isText = textOf(whole.value) !== undefined;
+  const [chosen, setChosen] = useState<Format>();
+  const [part, setPart] = useState<'value' | 'edit' | 'history'>('value');
+  const format = chosen ?? (isJson ? 'json' : isText ? 'text' : 'hex');
+  const name = showBytes(stored.key);
+  const facts: readonly (readonly [string, string])[] = [
+    [words.keys.created, String(whole.createRevision)],
+    [words.keys.modified, String(whole.modRevision)],
+    [words.keys.version, String(whole.version)],
+    ...(whole.lease === '' ? [] : [[words.keys.leaseOf, whole.lease] as const]),
+  ];
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    section.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  const toggle = (which: 'edit' | 'history'): void => {
+    setPart(part === which ? 'value' : which);
+  };
+  return (
+    <section ref={section} className="key-detail" aria-label={name}>
+      <div className="key-detail-head">
+        <h3 className="mono">{name}</h3>
+        <button type="button" className="icon-button" aria-label={words.close} onClick={onClose}>
+          ×
+        </button>
+      </div>
+      {isGone && <p className="data-note">{words.keys.gone}</p>}
+      <div className="choice">
+        {writes && (
+          <button
+            type="button"
+            className="button"
+            aria-pressed={part === 'edit'}
+            disabled={!isLoaded || !isText || whole.value.length < whole.size}
+            onClick={() => {
+              toggle('edit');
+            }}
+          >
+            {words.keys.edit}
+          </button>
+        )}
+        <button
+          type="button"
+          className="button"
+          aria-pressed={part === 'history'}
+          onClick={() => {
+            toggle('history');
+          }}
+        >
+          {words.keys.history}
+        </button>
+        {shell && (
+          <button
+            type="button"
+            className="button"
+            onClick={() => {
+              openInTerminal(watchLine(etcdctl, stored.key, ['--prev-kv']));
+            }}
+          >
+            {words.keys.watch}
+          </button>
+        )}
+        {writes && (
+          <button
+            type="button"
+            className="button button-danger"
+            disabled={isGone}
+            onClick={() => {
+              run(deleteLine(etcdctl, stored.key));
+            }}
+          >
+            {words.keys.remove}
+          </button>
+        )}
+      </div>
+      {part === 'edit' && (
+        <PutForm
+          view="keys"
+          known={{ key: stored.key, value: textOf(whole.value) ?? '', lease: whole.lease }}
+          onDone={() => {
+            setPart('value');
+          }}
+        />
+      )}
+      {part === 'history' && <KeyHistory of={stored.key} modRevision={isGone ? 0 : stored.modRevision} />}
+      {part === 'value' && !isLoaded && !isGone && <p className="empty">{words.loading}</p>}
+      {part === 'value' && isLoaded && (
+        <>
+          <div className="value-head">
+            <span className="quiet">{words.keys.bytes(whole.size)}</span>
+            <div className="choice" role="group" aria-label={words.keys.show}>
+              {(['text', 'json', 'hex'] as const).map((each) => (
+                <button
+                  key={each}
+                  type="button"
+                  className="button"
+                  aria-pressed={format === each}
+                  disabled={each === 'json' && !isJson}
+                  onClick={() => {
+                    setChosen(each);
+                  }}
+                >
+                  {words.keys.formats[each]}
+                </button>
+              ))}
+            </div>
+          </div>
+          <pre className="value" tabIndex={0} aria-label={words.keys.value}>
+            {shown(whole.value, format)}
+          </pre>
+          {whole.value.length < whole.size && <p className="quiet">{words.keys.cut}</p>}
+          <Facts facts={facts} tight />
+        </>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,67 @@
+/** Every change of a key that the member's store still has, with what each changed, and the way back to it. */
+
+import type { JSX } from 'react';
+import { showBytes } from '#protocol/data/byte-text.ts';
+import { putLine } from '#protocol/data/key-commands.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
+import { useData, useDataMember, useDataWords, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
+
+const NO_END = new Uint8Array(0);
+const PAGE = 30;
+
+/** @param modRevision of the key: its history is read again only when this changes */
+export function KeyHistory({ of: key, modRevision }: { readonly of: Bytes; readonly modRevision: number }): JSX.Element {
+  const words = useDataWords();
+  const { writes } = useFlags();
+  const member = useDataMember();
+  const { etcdctl, run } = useLines('keys');
+  const cursors = useCursors<number>();
+  const before = cursors.current ?? 0;
+  const answer = useData(
+    member === undefined ? undefined : { type: 'changes', member: member.name, key, rangeEnd: NO_END, before, limit: PAGE },
+    before === 0 ? modRevision : 0,
+  );
+  const name = showBytes(key);
+  if (answer === undefined) return <p className="empty">{words.loading}</p>;
+  if (answer.error !== undefined) return <p className="data-error">{answer.error}</p>;
+  const newest = before === 0 ? answer.changes[0]?.modRevision : undefined;
+  return (
+    <>
+      {answer.changes.length === 0 && <p className="empty">{words.history.none}</p>}
+      <ol className="history" aria-label={words.history.title(name)}>
+        {answer.changes.map((change) => {
+          const isNow = change.modRevision === newest;
+          return (
+            <li key={change.modRevision} className={change.tombstone ? 'history-tombstone' : undefined}>
+              <div className="history-head">
+                <strong className="mono">{change.modRevision}</strong>
+                <span className="quiet">
+                  {change.tombstone ? words.history.tombstone : words.history.version(change.version)}
+                  {!change.tombstone && change.version === 1 && ` · ${words.history.created}`}
+                  {isNow && ` · ${words.history.newest}`}
+                </span>
+                {writes && !change.tombstone && !isNow && change.value.length === change.size && (
+                  <button
+                    type="button"
+                    className="link-button"
+                    aria-label={words.history.backLabel(change.modRevision)}
+                    onClick={() => {
+                      run(putLine(etcdctl, key, change.value));
+                    }}
+                  >
+                    {words.history.back}
+                  </button>
+                )}
+              </div>
+              <ValueDiff before={change.before} after={change.tombstone ? undefined : change.value} />
+            </li>
+          );
+        })}
+      </ol>
+      <Pager cursors={cursors} next={answer.more ? answer.changes.at(-1)?.modRevision : undefined} />
+      {answer.compactRevision > 0 && <p className="data-note quiet">{words.history.compacted(answer.compactRevision)}</p>}
+    </>
+  );
+}

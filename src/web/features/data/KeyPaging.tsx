@@ -1,0 +1,78 @@
+/** The controls around a list of keys: its count, its pages, the user's permissions, and the progress of a scan. */
+
+import type { JSX } from 'react';
+import { compareBytes } from '#base/bytes.ts';
+import { showBytes } from '#protocol/data/byte-text.ts';
+import { prefixEnd } from '#protocol/data/data.ts';
+import type { KeyPage } from '#protocol/data/key-pages.ts';
+import { foldersOf, isOpenEnd } from '#protocol/data/key-range.ts';
+import type { DataWords } from '#web/i18n/en/cluster/data.ts';
+import { Pager } from '#web/features/data/parts/Pager.tsx';
+import { rangeText } from '#web/features/data/parts/range-text.ts';
+import { useDataWords } from '#web/features/data/parts/use-data.ts';
+import type { KeyPages, Scanner } from '#web/features/data/parts/use-keys.ts';
+
+const SKIPS_MAX = 3;
+
+export const countText = ({ count, countedAt }: KeyPage, { cursors }: KeyPages, { keys }: DataWords): string =>
+  cursors.current === undefined ? keys.count(count, countedAt) : keys.countFromHere(count, countedAt);
+
+export function KeyPager({ pages }: { readonly pages: KeyPages }): JSX.Element {
+  const words = useDataWords();
+  const { page, range, cursors, recount } = pages;
+  const last = page?.keys.at(-1)?.key;
+  // The folders that continue on the next page and end before the range does.
+  const skippable = (page?.next === undefined || last === undefined ? [] : foldersOf(page.next)).filter(
+    (folder) =>
+      last !== undefined &&
+      compareBytes(folder, last) <= 0 &&
+      (isOpenEnd(range.rangeEnd) || compareBytes(prefixEnd(folder), range.rangeEnd) < 0),
+  );
+  return (
+    <Pager cursors={cursors} next={page?.next}>
+      {skippable.slice(0, SKIPS_MAX).map((folder) => (
+        <button
+          key={folder.length}
+          type="button"
+          className="link-button"
+          onClick={() => {
+            cursors.setTrail([...cursors.trail, prefixEnd(folder)]);
+          }}
+        >
+          {words.keys.skip(showBytes(folder))}
+        </button>
+      ))}
+      {page !== undefined && page.error === undefined && page.countedAt !== page.readAt && (
+        <button type="button" className="link-button" onClick={recount}>
+          {words.keys.recount}
+        </button>
+      )}
+    </Pager>
+  );
+}
+
+/** Explains why a restricted user sees only some keys, or none. */
+export function Permissions({ page }: { readonly page: KeyPage | undefined }): JSX.Element | null {
+  const words = useDataWords();
+  if (page?.readable === undefined)
+    return page?.error?.includes('permission denied') === true ? <p className="data-note">{words.keys.enterPrefix}</p> : null;
+  const ranges = new Set(page.readable.map(({ key, rangeEnd }) => rangeText(key, rangeEnd, words)));
+  return <p className="data-note key-permissions">{ranges.size === 0 ? words.keys.noneReadable : words.keys.readable([...ranges])}</p>;
+}
+
+export function ScanControls({ scanner, text }: { readonly scanner: Scanner; readonly text: string }): JSX.Element {
+  const { keys } = useDataWords();
+  const { scan, isRunning, resume, pause } = scanner;
+  const idle = scan === undefined ? keys.scan(text) : scan.next === undefined ? keys.scanAgain : keys.scanMore;
+  return (
+    <div className="data-note">
+      <p role="status">
+        {scan === undefined ? keys.byPrefix : keys.scanned(scan.matches.length, scan.scanned, scan.scanned + scan.remaining)}
+      </p>
+      {scan?.error !== undefined && <p className="data-error">{scan.error}</p>}
+      <button type="button" className="link-button" onClick={isRunning ? pause : resume}>
+        {isRunning ? keys.scanPause : idle}
+      </button>
+    </div>
+  );
+}

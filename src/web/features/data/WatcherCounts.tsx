@@ -1,0 +1,35 @@
+/** How many watchers each member has, where nothing more is told of them. */
+
+import type { JSX } from 'react';
+import { useData, useDataWords } from '#web/features/data/parts/use-data.ts';
+import { useView } from '#web/shared/hooks/playground-context.ts';
+import { TableHead } from '#web/shared/components/TableHead.tsx';
+
+export function WatcherCounts(): JSX.Element {
+  const { watchers: words } = useDataWords();
+  const members = useView(({ frame }) => frame?.members) ?? [];
+  const counts = useData({ type: 'watchers' }, 'time')?.counts;
+  const nameOf = (id: string): string => members.find((member) => member.id === id)?.name ?? id;
+  return (
+    <div className="data-view scroll">
+      <p className="quiet">{words.countsExplained}</p>
+      {counts?.length === 0 && <p className="empty">{words.noCounts}</p>}
+      {counts !== undefined && counts.length > 0 && (
+        <table className="table">
+          <TableHead columns={Object.values(words.counts)} />
+          <tbody>
+            {counts.map(({ member, watchers, streams, slow, pending }) => (
+              <tr key={member}>
+                <th scope="row">{nameOf(member)}</th>
+                <td>{watchers}</td>
+                <td>{streams}</td>
+                <td className={slow > 0 ? 'data-error' : undefined}>{slow}</td>
+                <td>{pending}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </div>
+  );
+}

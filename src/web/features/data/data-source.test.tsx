@@ -1,0 +1,94 @@
+/** Behind the data views may stand a cluster that only etcd's own calls reach: what it cannot do is not offered. */
+import { renderToStaticMarkup } from 'react-dom/server';
+import { describe, expect, it } from 'vitest';
+import type { Conductor } from '#protocol/conductor.ts';
+import { DATA_VIEWS, viewsOf } from '#protocol/data/data-view.ts';
+import type { ClusterAnswer, ClusterRow, DataFlags } from '#protocol/data/data.ts';
+import { createPlayground } from '#web/store/playground.ts';
+import { DataViews } from '#web/features/data/DataViews.tsx';
+import { Wizard } from '#web/features/data/views/MembersView.tsx';
+import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
+
+const EVERYTHING: DataFlags = { faults: true, internals: true, writes: true, shell: true };
+const REAL_CLUSTER: DataFlags = { faults: false, internals: false, writes: true, shell: false };
+
+function render(flags: DataFlags, element: React.JSX.Element): string {
+  const playground = createPlayground({
+    conductor: {} as Conductor, // nothing is asked of it while the page is only written down
+    storage: undefined,
+    languages: ['en'],
+    prefersDark: false,
+    judgeHistory: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
+    readSnapshot: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
+    judgeDrawing: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
+    findDecision: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
+    readIncident: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
+    lessons: { names: [], text: async () => undefined },
+    wall: () => 0,
+    copy: async () => true,
+    addressWith: (fragment) => fragment,
+    openTab: () => undefined,
+  });
+  const source = { flags, ask: async () => Promise.reject(new Error('nobody answers')) };
+  const context = { playground: { ...playground, source }, ticker: { subscribe: () => () => undefined, now: () => 0, still: () => true } };
+  return renderToStaticMarkup(<PlaygroundContext value={context}>{element}</PlaygroundContext>);
+}
+
+const row = (changed: Partial<ClusterRow>): ClusterRow => ({
+  name: 'etcd-4',
+  id: '1',
+  peerUrls: ['http://127.0.0.1:2680'],
+  clientUrls: [],
+  isLearner: true,
+  isMember: true,
+  status: undefined,
+  match: 3,
+  alarms: [],
+  ...changed,
+});
+const cluster = (changed: Partial<ClusterRow>): ClusterAnswer => ({
+  type: 'cluster',
+  at: 0,
+  member: 'etcd-1',
+  error: undefined,
+  version: '3.5.0',
+  rows: [row(changed)],
+  voters: 3,
+  quorum: 2,
+  leader: 'etcd-1',
+  lastIndex: 9,
+});
+
+describe('the data views of a source', () => {
+  it('that can do everything are all there', () => {
+    expect(viewsOf(EVERYTHING)).toEqual(DATA_VIEWS);
+    const html = render(EVERYTHING, <DataViews />);
+    for (const name of ['Keys', 'Watchers', 'Load']) expect(html).toContain(`>${name}</button>`);
+  });
+
+  it('that tells no internals and has no shell leave out what needs them', () => {
+    const html = render(REAL_CLUSTER, <DataViews />);
+    expect(html).toContain('>Keys</button>');
+    expect(html).toContain('>Leases</button>');
+    expect(html).toContain('>Watchers</button>');
+    for (const name of ['Load', 'Transaction']) expect(html).not.toContain(`>${name}</button>`);
+  });
+
+  it('offer to change keys only where that can be done', () => {
+    expect(render(REAL_CLUSTER, <DataViews />)).toContain('>New key</button>');
+    expect(render({ ...REAL_CLUSTER, writes: false }, <DataViews />)).not.toContain('New key');
+  });
+
+  it('offer to start a member only where one can be started', () => {
+    const unstarted = cluster({ name: '' });
+    expect(render(EVERYTHING, <Wizard cluster={unstarted} />)).toMatch(/<button[^>]*>Start/);
+    expect(render(REAL_CLUSTER, <Wizard cluster={unstarted} />)).not.toContain('<button');
+  });
+
+  it('show how far a learner is only where the leader’s bookkeeping is told; it can be promoted all the same', () => {
+    expect(render(EVERYTHING, <Wizard cluster={cluster({})} />)).toContain('<progress');
+    const html = render(REAL_CLUSTER, <Wizard cluster={cluster({})} />);
+    expect(html).not.toContain('<progress');
+    expect(html).toMatch(/<button[^>]*>Promote/);
+  });
+});

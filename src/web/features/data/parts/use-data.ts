@@ -1,0 +1,123 @@
+/**
+ * How the data views read and act: questions that follow the run, the member that is asked, the lines that clicks stand
+ * for.
+ */
+
+import { useEffect, useRef, useState } from 'react';
+import { byteId } from '#protocol/data/byte-text.ts';
+import type { AnswerTo, DataFlags, DataQuery } from '#protocol/data/data.ts';
+import type { DataView } from '#protocol/data/data-view.ts';
+import type { MemberView } from '#protocol/frame.ts';
+import { selectedMember } from '#protocol/selection.ts';
+import { chineseData } from '#web/i18n/zh-CN/cluster/data.ts';
+import { englishData, type DataWords } from '#web/i18n/en/cluster/data.ts';
+import { etcdctlLine } from '#web/store/command-lines.ts';
+import { lastRun, type RunState } from '#web/store/data-state.ts';
+import { useActions, usePage, useView } from '#web/shared/hooks/playground-context.ts';
+
+/** Asks again at most this often, ms. */
+const AGAIN_MS = 200;
+
+export function useDataWords(): DataWords {
+  return useView((state) => state.language) === 'zh' ? chineseData : englishData;
+}
+
+/** A query as text: two of the same text have the same answer. */
+const queryId = (query: DataQuery | undefined): string =>
+  query === undefined
+    ? ''
+    : Object.entries(query)
+        .map(([name, value]) => `${name}=${value instanceof Uint8Array ? byteId(value) : String(value)}`)
+        .join('\n');
+
+/**
+ * When a read is repeated: `store` when any member's store changes, `time` as time passes, and a number when that
+ * number changes. It is always repeated when a member restarts or compacts.
+ */
+type Follows = 'store' | 'time' | number;
+
+/**
+ * Returns the newest result of `read`, which runs again as the cluster changes, one call at a time.
+ * @param id identifies the subject: results for a different one are not returned
+ * @param detail repeats the read when it changes, but keeps the previous result meanwhile
+ */
+export function useLive<T>(id: string, read: (() => Promise<T>) | undefined, follows: Follows, detail = 0): T | undefined {
+  const { source } = usePage().playground;
+  const [result, setResult] = useState<{ readonly id: string; readonly value: T }>();
+  const isActive = read !== undefined;
+  const version = useView(({ frame }) => {
+    if (frame === undefined || !isActive) return '';
+    const members = frame.members.map((m) => `${m.compactRevision}.${m.life}.${m.incarnation}`).join(' ');
+    const changes = typeof follows === 'number' ? follows : frame.members.map((m) => `${m.revision}.${m.role}`).join(' ');
+    return `${frame.run.generation} ${frame.looking} ${members} ${changes} ${follows === 'time' ? frame.now : ''}`;
+  });
+  const latest = useRef({ id, read, wanted: '', busy: false, askedAt: 0 });
+  useEffect(() => {
+    latest.current.id = id;
+    latest.current.read = read;
+  });
+  useEffect(() => {
+    const state = latest.current;
+    state.wanted = `${id} ${version} ${detail} ${isActive}`;
+    const ask = (): void => {
+      if (state.read === undefined || state.busy) return;
+      const { id: subject, wanted } = state;
+      state.busy = true;
+      state.askedAt = performance.now();
+      state
+        .read()
+        .then((value) => {
+          setResult({ id: subject, value });
+        })
+        .catch(() => undefined) // The engine's failure has its own banner.
+        .finally(() => {
+          state.busy = false;
+          if (state.wanted !== wanted) setTimeout(ask, Math.max(0, state.askedAt + AGAIN_MS - performance.now()));
+        });
+    };
+    const timer = setTimeout(ask, Math.max(0, state.askedAt + AGAIN_MS - performance.now()));
+    return () => {
+      clearTimeout(timer);
+    };
+  }, [source, id, version, detail, isActive]);
+  return isActive && result?.id === id ? result.value : undefined;
+}
+
+/** Returns the newest answer to a query, or undefined before the first. */
+export function useData<Q extends DataQuery>(query: Q | undefined, follows: Follows = 'store'): AnswerTo<Q> | undefined {
+  const { source } = usePage().playground;
+  return useLive(queryId(query), query === undefined ? undefined : () => source.ask(query), follows);
+}
+
+/** What the source of the views can do beyond etcd's own calls. */
+export function useFlags(): DataFlags {
+  return usePage().playground.source.flags;
+}
+
+/** The member whose answers are shown and to whom lines go; undefined before there is a frame. */
+export function useDataMember(): MemberView | undefined {
+  return useView(({ frame, data, selected }) => {
+    const find = (name: string | undefined): MemberView | undefined => frame?.members.find((member) => member.name === name);
+    const leader = frame?.headline.type === 'leader' ? frame.headline.leader : undefined;
+    // A member that is selected because it died has nothing to say; one that was asked for is shown for all that.
+    const chosen = find(selectedMember(selected));
+    return find(data.member) ?? (chosen?.life === 'up' ? chosen : undefined) ?? find(leader) ?? frame?.members[0];
+  });
+}
+
+export interface Lines {
+  /** An etcdctl line through the member that is asked. */
+  readonly etcdctl: (...words: readonly string[]) => string;
+  /** Runs a line and echoes it. */
+  readonly run: (line: string) => number;
+  readonly last: RunState | undefined;
+}
+
+/** The lines of a view. */
+export function useLines(view: DataView): Lines {
+  const member = useDataMember();
+  const { runLine } = useActions();
+  const last = useView(({ data }) => lastRun(data, view));
+  const url = member?.clientUrl ?? '';
+  return { etcdctl: (...words) => etcdctlLine(url, words), run: (line) => runLine(view, line), last };
+}

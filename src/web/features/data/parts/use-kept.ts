@@ -1,0 +1,17 @@
+import { useState } from 'react';
+import type { Playground } from '#web/store/playground.ts';
+import { usePage } from '#web/shared/hooks/playground-context.ts';
+
+/** Makes a hook for state that survives a change of the view: it belongs to the page, not to the run. */
+export function keptState<T>(first: T): () => readonly [T, (next: T) => void] {
+  const kept = new WeakMap<Playground, T>();
+  return function useKept() {
+    const { playground } = usePage();
+    const [value, setValue] = useState(kept.get(playground) ?? first);
+    const set = (next: T): void => {
+      kept.set(playground, next);
+      setValue(next);
+    };
+    return [value, set];
+  };
+}

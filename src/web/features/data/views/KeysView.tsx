@@ -1,0 +1,256 @@
+/** The keys of one member's store, as a tree or a list, with search; one of them in full, and a form for new ones. */
+
+import { useMemo, useState, type JSX } from 'react';
+import { equalBytes, toHex } from '#base/bytes.ts';
+import { shellWord, showBytes } from '#protocol/data/byte-text.ts';
+import type { KeyRange, StoredKey } from '#protocol/data/data.ts';
+import { includesBytes, isOpenEnd } from '#protocol/data/key-range.ts';
+import { listRows, treeRows, type KeyRow } from '#protocol/data/key-tree.ts';
+import { outputText } from '#web/store/terminal/terminal-history.ts';
+import { KeyDetail } from '#web/features/data/KeyDetail.tsx';
+import { KeyList } from '#web/features/data/KeyList.tsx';
+import { countText, KeyPager, Permissions, ScanControls } from '#web/features/data/KeyPaging.tsx';
+import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
+import { PutForm } from '#web/features/data/parts/PutForm.tsx';
+import { parseQuorumRead } from '#web/features/data/parts/quorum-read.ts';
+import { RunLine } from '#web/features/data/parts/RunLine.tsx';
+import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
+import { useDataWords, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import { useKeySearch } from '#web/features/data/parts/use-key-search.ts';
+import { useCurrentKey } from '#web/features/data/parts/use-keys.ts';
+import { useView } from '#web/shared/hooks/playground-context.ts';
+
+const NONE: readonly StoredKey[] = [];
+type Reading = 'serializable' | 'linearizable';
+
+/** Folders of a small tree are open at first. */
+const OPEN_UP_TO = 60;
+
+const rowId = ({ key }: StoredKey): string => `k${toHex(key)}`;
+
+/** Returns the arguments of an `etcdctl get` that reads a range. */
+function getArguments({ key, rangeEnd }: KeyRange, flags: readonly string[]): readonly string[] {
+  if (!isOpenEnd(rangeEnd)) return [...flags, '--', shellWord(key), shellWord(rangeEnd)];
+  return equalBytes(key, rangeEnd) ? ["''", '--prefix', ...flags] : ['--from-key', ...flags, '--', shellWord(key)];
+}
+
+interface RowOptions {
+  readonly isTree: boolean;
+  readonly isExpanded: boolean;
+  /** Whether other pages come before and after these keys. */
+  readonly hasPrevious: boolean;
+  readonly hasNext: boolean;
+}
+
+function useRows(
+  keys: readonly StoredKey[],
+  { isTree, isExpanded, hasPrevious, hasNext }: RowOptions,
+): readonly [readonly KeyRow[], (path: string, open: boolean) => void] {
+  const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const rows = useMemo(() => {
+    const names = keys.map(({ key }) => showBytes(key));
+    const edges = [...(hasPrevious ? names.slice(0, 1) : []), ...(hasNext ? names.slice(-1) : [])];
+    const made = isTree
+      ? treeRows(names, (path) => toggled.get(path) ?? (names.length <= OPEN_UP_TO || isExpanded), edges)
+      : listRows(names);
+    return made.map((row) => {
+      const stored = row.index === undefined ? undefined : keys[row.index];
+      return stored === undefined ? row : { ...row, id: rowId(stored) };
+    });
+  }, [keys, isTree, isExpanded, hasPrevious, hasNext, toggled]);
+  const toggle = (path: string, open: boolean): void => {
+    setToggled((old) => new Map(old).set(path, open));
+  };
+  return [rows, toggle];
+}
+
+function LayoutSwitch({ isTree, onChange }: { readonly isTree: boolean; readonly onChange: (isTree: boolean) => void }): JSX.Element {
+  const words = useDataWords();
+  return (
+    <div className="segment" role="group" aria-label={words.keys.names} title={words.keys.treeExplained}>
+      {[true, false].map((tree) => (
+        <button
+          key={String(tree)}
+          type="button"
+          className="button"
+          aria-pressed={isTree === tree}
+          onClick={() => {
+            onChange(tree);
+          }}
+        >
+          {tree ? words.keys.tree : words.keys.list}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+export function KeysView(): JSX.Element {
+  const words = useDataWords();
+  const { writes, internals } = useFlags();
+  const { etcdctl, run, last } = useLines('keys');
+  const [reading, setReading] = useState<Reading>('serializable');
+  const [asked, setAsked] = useState({ id: 0, range: '' });
+  const [typedPrefix, setPrefix] = useState('');
+  const [typedSearch, setSearch] = useState('');
+  const [isTree, setTree] = useState(true);
+  const [selected, setSelected] = useState<StoredKey>();
+  const [isNew, setNew] = useState(false);
+  const isQuorum = reading === 'linearizable';
+  const { search, needle, pageSize, unsearched, isPartial, searchesServer, pages, scanner } = useKeySearch(
+    typedPrefix,
+    typedSearch,
+    !isQuorum,
+  );
+  const scan = scanner?.scan;
+  const { page } = pages;
+  const rangeId = `${toHex(pages.range.key)} ${toHex(pages.range.rangeEnd)}`;
+
+  const quorumRun = useView(({ data }) => data.runs.find((one) => one.id === asked.id && asked.range === rangeId));
+  const confirmed = useMemo(
+    () =>
+      quorumRun === undefined || quorumRun.output.busy || quorumRun.output.code !== 0
+        ? undefined
+        : parseQuorumRead(outputText(quorumRun.output)),
+    [quorumRun],
+  );
+  const confirmedKeys = useMemo(() => confirmed?.keys.map((kv) => ({ ...kv, isValueOmitted: !internals })), [confirmed, internals]);
+  const listed = isQuorum ? confirmedKeys : (scan?.matches ?? (page?.error === undefined ? page?.keys : undefined));
+  const keys = useMemo(
+    () => (needle.length === 0 ? listed : listed?.filter(({ key }) => includesBytes(key, needle))) ?? NONE,
+    [listed, needle],
+  );
+  const hasPrevious = pages.cursors.current !== undefined;
+  const hasNext = (scan ?? page)?.next !== undefined;
+  const isNarrowed = search !== '' || typedPrefix !== '';
+  const [rows, toggle] = useRows(keys, { isTree, isExpanded: isNarrowed || hasPrevious, hasPrevious, hasNext });
+  const askQuorum = (): void => {
+    const flags = [`--limit=${pageSize}`, ...(internals ? [] : ['--keys-only']), '-w', 'json'];
+    setAsked({ id: run(etcdctl('get', ...getArguments(pages.range, flags))), range: rangeId });
+  };
+  const revision = isQuorum ? (confirmed?.revision ?? 0) : 0;
+  const current = useCurrentKey(selected?.key);
+  const confirmedKey = isQuorum && selected !== undefined ? keys.find(({ key }) => equalBytes(key, selected.key)) : undefined;
+  const chosen = confirmedKey ?? current ?? selected;
+  const shownRun = last !== undefined && last.id === asked.id ? undefined : last;
+  const isStoreEmpty = listed?.length === 0 && !isNarrowed && !isPartial;
+  const emptyText = isNarrowed && !hasPrevious && !hasNext ? words.keys.noMatch : words.keys.emptyPage;
+  return (
+    <div className="data-view">
+      <div className="fields fields-wrap fields-asked">
+        <MemberSelect />
+        {writes && (
+          <ChoiceField
+            label={words.keys.read}
+            value={reading}
+            choices={[
+              ['serializable', words.keys.serializable],
+              ['linearizable', words.keys.linearizable],
+            ]}
+            onChange={(next) => {
+              setReading(next);
+              if (next === 'linearizable') askQuorum();
+            }}
+          />
+        )}
+      </div>
+      {isQuorum && (
+        <div className="data-note">
+          <p className="quiet">{words.keys.linearizableExplained}</p>
+          <p role="status">
+            {quorumRun?.output.busy === true && words.keys.quorumWaits}
+            {confirmed !== undefined && words.keys.quorumSaid(confirmed.revision)}
+            {quorumRun !== undefined && !quorumRun.output.busy && confirmed === undefined && (
+              <span className="data-error">
+                {words.keys.quorumFailed} {outputText(quorumRun.output)}
+              </span>
+            )}
+          </p>
+          <button type="button" className="button" disabled={quorumRun?.output.busy === true} onClick={askQuorum}>
+            {words.keys.readAgain}
+          </button>
+        </div>
+      )}
+      {(!internals || isPartial || typedPrefix !== '') && (
+        <div className="fields">
+          <TextField label={words.keys.prefix} value={typedPrefix} onChange={setPrefix} />
+        </div>
+      )}
+      <div className="fields">
+        <TextField label={words.keys.search} value={typedSearch} onChange={setSearch} />
+        <LayoutSwitch isTree={isTree} onChange={setTree} />
+        {writes && (
+          <button
+            type="button"
+            className="button"
+            aria-expanded={isNew}
+            onClick={() => {
+              setNew(!isNew);
+            }}
+          >
+            {words.keys.newKey}
+          </button>
+        )}
+      </div>
+      {isNew && (
+        <PutForm
+          view="keys"
+          onDone={() => {
+            setNew(false);
+          }}
+        />
+      )}
+      {!isQuorum && page?.error !== undefined && <p className="data-error">{page.error}</p>}
+      <Permissions page={unsearched?.readable === undefined ? page : unsearched} />
+      {scanner !== undefined && <ScanControls scanner={scanner} text={search} />}
+      {!isQuorum && page !== undefined && page.error === undefined && (
+        <p className="quiet" role="status">
+          {search === '' || (searchesServer && (hasPrevious || hasNext)) ? countText(page, pages, words) : words.keys.found(keys.length)}
+        </p>
+      )}
+      {scan === undefined && <KeyPager pages={pages} />}
+      {rows.length > 0 ? (
+        <KeyList
+          key={rangeId}
+          isShort={chosen !== undefined}
+          rows={rows}
+          keys={keys}
+          revision={revision}
+          selected={chosen === undefined ? undefined : rowId(chosen)}
+          onSelect={(row) => {
+            setSelected(row.index === undefined ? undefined : keys[row.index]);
+          }}
+          onToggle={(row, open) => {
+            toggle(row.id.slice(1), open);
+          }}
+        />
+      ) : (
+        listed !== undefined &&
+        scan === undefined && <p className="empty">{isStoreEmpty ? (writes ? words.keys.empty : words.keys.none) : emptyText}</p>
+      )}
+      {writes && isStoreEmpty && !isNew && !isQuorum && (
+        <button
+          type="button"
+          className="button button-strong data-start"
+          onClick={() => {
+            setNew(true);
+          }}
+        >
+          {words.keys.newKey}
+        </button>
+      )}
+      {chosen !== undefined && (
+        <KeyDetail
+          key={rowId(chosen)}
+          stored={chosen}
+          revision={confirmedKey === undefined ? 0 : revision}
+          isGone={current === null}
+          onClose={() => {
+            setSelected(undefined);
+          }}
+        />
+      )}
+      <RunLine run={shownRun} />
+    </div>
+  );
+}

@@ -1,0 +1,260 @@
+/** The whole store at any revision, what that revision changed, and the part that compaction removed. */
+
+import { useRef, useState, type JSX } from 'react';
+import { byteId, showBytes } from '#protocol/data/byte-text.ts';
+import type { StoredChange } from '#protocol/data/data.ts';
+import { revisionTrack, type RevisionMark } from '#web/features/data/drawing/revision-track.ts';
+import { RevisionTrackDrawing } from '#web/features/data/drawing/RevisionTrackDrawing.tsx';
+import { ValuePreview } from '#web/features/data/KeyList.tsx';
+import { countText, KeyPager, Permissions } from '#web/features/data/KeyPaging.tsx';
+import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
+import { RunLine } from '#web/features/data/parts/RunLine.tsx';
+import { TextField } from '#web/shared/components/TextField.tsx';
+import { useData, useDataMember, useDataWords, useFlags, useLines, useLive } from '#web/features/data/parts/use-data.ts';
+import { useKeyPages } from '#web/features/data/parts/use-keys.ts';
+import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
+import { usePage } from '#web/shared/hooks/playground-context.ts';
+import { useSize } from '#web/shared/hooks/use-size.ts';
+import { TableHead } from '#web/shared/components/TableHead.tsx';
+
+const ALL = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
+const MARKS_MAX = 1000;
+const PAGE = 50;
+const CHANGES_MAX = 100;
+/** To report an old revision's changes, etcd reads every later change too, so further back the user has to ask. */
+const RECENT_REVISIONS = 100;
+const TRACK_PX = 34;
+
+function marksOf(changes: readonly StoredChange[]): readonly RevisionMark[] {
+  const byRevision = new Map<number, RevisionMark>();
+  for (const { modRevision: revision, tombstone } of changes) {
+    const old = byRevision.get(revision);
+    byRevision.set(revision, { revision, keys: (old?.keys ?? 0) + 1, deletes: (old?.deletes ?? false) || tombstone });
+  }
+  return [...byRevision.values()];
+}
+
+interface Marks {
+  readonly member: string;
+  readonly marks: readonly RevisionMark[];
+  /** The newest revision that has been read. */
+  readonly revision: number;
+  readonly compactRevision: number;
+}
+
+/** Returns a mark for each recent revision. A real cluster is asked for each revision only once. */
+function useMarks(member: string | undefined): Marks | undefined {
+  const { source } = usePage().playground;
+  const last = useRef<Marks>(undefined);
+  const read = async (name: string): Promise<Marks | undefined> => {
+    const known = !source.flags.internals && last.current?.member === name ? last.current : undefined;
+    const answer = await source.ask({
+      type: 'changes',
+      member: name,
+      ...ALL,
+      before: 0,
+      from: (known?.revision ?? 0) + 1,
+      limit: MARKS_MAX,
+    });
+    if (answer.error !== undefined) return known;
+    const marks = [...marksOf(answer.changes), ...(known?.marks ?? [])].slice(0, MARKS_MAX);
+    const compactRevision = Math.max(answer.compactRevision, known?.compactRevision ?? 0);
+    last.current = { member: name, marks, revision: answer.revision, compactRevision };
+    return last.current;
+  };
+  return useLive(member ?? '', member === undefined ? undefined : () => read(member), 'store');
+}
+
+function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }): JSX.Element {
+  const words = useDataWords();
+  return (
+    <>
+      <ul className="changes">
+        {changes.slice(0, CHANGES_MAX).map((change, i) => (
+          <li key={i}>
+            <span className={`change-kind ${change.tombstone ? 'change-delete' : 'change-put'}`}>
+              {change.tombstone ? `− ${words.revisions.deleted}` : `+ ${words.revisions.put}`}
+            </span>
+            <strong className="mono">{showBytes(change.key)}</strong>
+            <ValueDiff before={change.before} after={change.tombstone ? undefined : change.value} />
+          </li>
+        ))}
+      </ul>
+      {changes.length > CHANGES_MAX && <p className="quiet">{words.revisions.someChanges(CHANGES_MAX)}</p>}
+    </>
+  );
+}
+
+export function RevisionsView(): JSX.Element {
+  const words = useDataWords();
+  const member = useDataMember();
+  const { writes, internals } = useFlags();
+  const { etcdctl, run, last } = useLines('revisions');
+  const [wanted, setWanted] = useState<number>();
+  const [typed, setTyped] = useState('');
+  const [box, { width }] = useSize<HTMLDivElement>();
+  const newest = member?.revision ?? 1;
+  const revision = wanted ?? newest;
+  const name = member?.name;
+  const history = useMarks(name);
+  const pages = useKeyPages(ALL, PAGE, revision);
+  const store = pages.page;
+  const [requested, setRequested] = useState<number>();
+  const isCostly = !internals && newest - revision > RECENT_REVISIONS && requested !== revision;
+  const changed = useData(
+    name === undefined || isCostly
+      ? undefined
+      : { type: 'changes', member: name, ...ALL, before: revision + 1, from: revision, limit: CHANGES_MAX + 1 },
+    Math.min(revision, newest),
+  );
+  const marks = history?.marks ?? [];
+  // Some sources tell it only with the changes.
+  const compact = Math.max(store?.compactRevision ?? 0, history?.compactRevision ?? 0);
+  const track = revisionTrack({ newest, compact, shown: revision, marks, width: Math.max(120, width), height: TRACK_PX });
+  const here = (changed?.changes ?? []).filter(({ modRevision }) => modRevision === revision);
+  const go = (to: number): void => {
+    const next = Math.max(1, to);
+    setWanted(next >= newest && to <= newest ? undefined : next);
+  };
+  const isGone = compact > 0 && revision < compact;
+  return (
+    <div className="data-view scroll">
+      <p className="quiet">{words.revisions.explained}</p>
+      <div className="fields">
+        <MemberSelect />
+        <form
+          className="fields"
+          onSubmit={(event) => {
+            event.preventDefault();
+            // As typed, also where there is nothing: etcd says why.
+            if (/^\d{1,15}$/.test(typed)) setWanted(Number(typed));
+          }}
+        >
+          <TextField label={words.revisions.go} value={typed} onChange={setTyped} numeric small placeholder={String(revision)} />
+        </form>
+      </div>
+      <div className="revision-slider" ref={box}>
+        <RevisionTrackDrawing track={track} label={words.revisions.marks} />
+        <input
+          type="range"
+          min={1}
+          max={Math.max(newest, 1)}
+          value={Math.min(revision, newest)}
+          aria-label={words.revisions.slider}
+          aria-valuetext={words.revisions.of(revision, newest)}
+          onChange={(event) => {
+            go(Number(event.target.value));
+          }}
+        />
+        <div className="revision-legend">
+          <button
+            type="button"
+            className="button"
+            aria-label={words.revisions.older}
+            disabled={revision <= 1}
+            onClick={() => {
+              go(revision - 1);
+            }}
+          >
+            ‹
+          </button>
+          <output className="mono revision-now">{words.revisions.of(revision, newest)}</output>
+          <button
+            type="button"
+            className="button"
+            aria-label={words.revisions.newer}
+            disabled={revision >= newest}
+            onClick={() => {
+              go(revision + 1);
+            }}
+          >
+            ›
+          </button>
+          <button
+            type="button"
+            className="link-button"
+            disabled={wanted === undefined}
+            onClick={() => {
+              setWanted(undefined);
+            }}
+          >
+            {words.revisions.now}
+          </button>
+          {compact > 1 && <span className="quiet compacted-note">{words.revisions.compactedPart(compact)}</span>}
+        </div>
+      </div>
+      {store?.error !== undefined && (
+        <div className="data-note" role="alert">
+          <p className="data-error">{store.error}</p>
+          {isGone && <p className="quiet">{words.revisions.compactedExplained}</p>}
+        </div>
+      )}
+      {store !== undefined && store.error === undefined && (
+        <>
+          <h3>{words.revisions.changes(revision)}</h3>
+          {isCostly && (
+            <div className="data-note">
+              <p>{words.revisions.costly}</p>
+              <button
+                type="button"
+                className="button"
+                onClick={() => {
+                  setRequested(revision);
+                }}
+              >
+                {words.revisions.readChanges}
+              </button>
+            </div>
+          )}
+          {changed?.error !== undefined && <p className="data-error">{changed.error}</p>}
+          {changed !== undefined && changed.error === undefined && here.length === 0 && (
+            <p className="empty">{words.revisions.noChanges}</p>
+          )}
+          <ChangeList changes={here} />
+          <h3>{words.revisions.whole(revision)}</h3>
+          <Permissions page={store} />
+          {store.keys.length === 0 ? (
+            <p className="empty">
+              {store.next === undefined && pages.cursors.current === undefined ? words.revisions.empty : words.keys.emptyPage}
+            </p>
+          ) : (
+            <table className="table">
+              <caption>{countText(store, pages, words)}</caption>
+              <TableHead columns={[words.keys.key, words.keys.value, words.keys.modified]} />
+              <tbody>
+                {store.keys.map((kv) => (
+                  <tr key={byteId(kv.key)} className={kv.modRevision === revision ? 'row-now' : undefined}>
+                    <th scope="row" className="mono">
+                      {kv.modRevision === revision && <span aria-hidden="true">• </span>}
+                      {showBytes(kv.key)}
+                    </th>
+                    <td className="mono">
+                      <ValuePreview stored={kv} revision={store.readAt} />
+                    </td>
+                    <td className="mono">{kv.modRevision}</td>
+                  </tr>
+                ))}
+              </tbody>
+            </table>
+          )}
+          <KeyPager pages={pages} />
+          {writes && (
+            <div>
+              <button
+                type="button"
+                className="button"
+                disabled={revision <= compact || newest <= 1}
+                onClick={() => {
+                  run(etcdctl('compact', String(revision)));
+                }}
+              >
+                {words.revisions.compact}
+              </button>
+            </div>
+          )}
+        </>
+      )}
+      <RunLine run={last} />
+    </div>
+  );
+}

@@ -1,0 +1,126 @@
+/** A chosen member beside its place on the stage: what it is, and what can be done to it. */
+
+import type { JSX } from 'react';
+import type { MemberView } from '#protocol/frame.ts';
+import type { StageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import type { MemberShape } from '#web/features/cluster/drawing/stage-shape.ts';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
+import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
+import { memberStatus } from '#web/features/member/member-status.ts';
+import { Facts } from '#web/shared/components/Facts.tsx';
+
+const CARD = { width: 256, height: 226, gap: 30 } as const;
+
+/** What has a button, in this order; the menu has the rest. */
+const VERBS = ['restart', 'kill', 'thaw', 'freeze', 'isolate', 'timeout'] as const;
+
+/** Room of the tools at the top of the stage, px. */
+const TOOLS_HEIGHT = 50;
+
+function placeOf(shape: MemberShape, scene: StageScene): { readonly left: number; readonly top: number } {
+  const { place, radius } = shape;
+  const right = place.x + radius + CARD.gap;
+  const left = right + CARD.width + 8 <= scene.ring.width ? right : place.x - radius - CARD.gap - CARD.width;
+  return {
+    left: Math.max(8, left),
+    // Below the tools of the stage, which it would lie over.
+    top: Math.min(Math.max(TOOLS_HEIGHT, place.y - CARD.height / 2), Math.max(8, scene.ring.height - CARD.height - 8)),
+  };
+}
+
+interface MemberActionsProps {
+  readonly member: MemberView;
+  readonly onDone?: () => void;
+}
+
+/** Buttons for everything that can be done to a member. */
+export function MemberActions({ member, onDone }: MemberActionsProps): JSX.Element {
+  const words = useWords();
+  const { toMember } = useActions();
+  const alone = useView((state) => state.frame?.members.length === 1);
+  return (
+    <div className="member-actions">
+      {VERBS.filter((verb) => MEMBER_VERBS[verb].can(member, alone)).map((verb) => (
+        <button
+          key={verb}
+          type="button"
+          className="button"
+          onClick={() => {
+            toMember(verb, member.name);
+            onDone?.();
+          }}
+        >
+          {words.actions[verb]}
+          {MEMBER_VERBS[verb].key !== undefined && <kbd aria-hidden>{MEMBER_VERBS[verb].key}</kbd>}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+export function MemberCard({ shape, scene }: { readonly shape: MemberShape; readonly scene: StageScene }): JSX.Element {
+  const words = useWords();
+  const { select, prefer, openMenu, takeOver } = useActions();
+  const { member } = shape;
+  const alone = useView((state) => state.frame?.members.length === 1);
+  // Where it lies over the ring, it goes when something was done: what comes of that is to be seen.
+  const covers = useView((state) => state.mode !== 'page') || scene.ring.compact;
+  const facts: readonly (readonly [string, string])[] = [
+    [words.member.term, String(member.term)],
+    [words.member.commit, String(member.commit)],
+    [words.member.last, String(member.lastIndex)],
+    [words.member.revision, String(member.revision)],
+  ];
+  return (
+    <section
+      className={scene.ring.compact ? 'member-card member-card-sheet' : 'member-card'}
+      aria-label={member.name}
+      {...(scene.ring.compact ? {} : { style: placeOf(shape, scene) })}
+    >
+      <header>
+        <h2>{member.name}</h2>
+        <span className="quiet">{memberStatus(member, words)}</span>
+        <button
+          type="button"
+          className="icon-button"
+          aria-label={words.actions.close}
+          onClick={() => {
+            select(undefined);
+          }}
+        >
+          ×
+        </button>
+      </header>
+      <Facts facts={facts} tight />
+      <MemberActions member={member} {...(covers ? { onDone: () => select(undefined) } : {})} />
+      <div className="member-links">
+        <button
+          type="button"
+          className="link-button"
+          aria-haspopup="menu"
+          onClick={(event) => {
+            const box = boxInWindow(event.currentTarget);
+            openMenu({ type: 'member', name: member.name }, box.left, box.bottom);
+          }}
+        >
+          {words.controls.actions} …
+        </button>
+        {member.life === 'up' && !alone && (
+          <button type="button" className="link-button" onClick={() => takeOver(member.name)}>
+            {words.controls.entries.takeOver}
+          </button>
+        )}
+      </div>
+      <button
+        type="button"
+        className="link-button"
+        onClick={() => {
+          prefer({ rail: true, railTab: 'member' });
+        }}
+      >
+        {words.actions.inspect} ›
+      </button>
+    </section>
+  );
+}

@@ -1,0 +1,153 @@
+/** The menu that is open: entries by groups, the line that the chosen entry stands for, and a way to copy it. */
+
+import { useEffect, useLayoutEffect, useRef, useState, type JSX } from 'react';
+import type { MenuState } from '#web/store/state.ts';
+import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
+import { useActions, usePage, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { MenuList } from '#web/shared/menu/MenuList.tsx';
+import { menuContent, type MenuContent } from '#web/features/menus/menu-content.ts';
+import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
+
+/** Distance from the window's edge, px. */
+const EDGE = 8;
+
+function Entries({
+  content,
+  onFocus,
+  onChoose,
+}: {
+  readonly content: MenuContent;
+  readonly onFocus: (entry: MenuEntry) => void;
+  readonly onChoose: (entry: MenuEntry) => void;
+}): readonly JSX.Element[] {
+  return content.groups.map((group, at) => (
+    <div role="group" key={group[0]?.id ?? at} className="menu-group">
+      {group.map((entry) => (
+        <button
+          key={entry.id}
+          type="button"
+          role="menuitem"
+          tabIndex={-1}
+          className="menu-entry"
+          aria-haspopup={'menu' in entry ? 'menu' : undefined}
+          onFocus={() => {
+            onFocus(entry);
+          }}
+          onPointerEnter={(event) => {
+            if (event.pointerType === 'mouse') event.currentTarget.focus();
+          }}
+          onClick={() => {
+            onChoose(entry);
+          }}
+        >
+          <span>{entry.text}</span>
+          {entry.key !== undefined && <kbd aria-hidden>{entry.key}</kbd>}
+          {'menu' in entry && <span aria-hidden>›</span>}
+        </button>
+      ))}
+    </div>
+  ));
+}
+
+function LineOf({ entry }: { readonly entry: MenuEntry | undefined }): JSX.Element {
+  const words = useWords();
+  const { copy } = useActions();
+  const [copied, setCopied] = useState('');
+  const line = entry !== undefined && 'line' in entry ? entry.line : '';
+  return (
+    <div className="menu-line">
+      <code>{line === '' ? '\u00a0' : `$ ${line}`}</code>
+      <button
+        type="button"
+        className="link-button"
+        disabled={line === ''}
+        aria-label={words.controls.copyLine}
+        onClick={() => {
+          void copy(line).then((done) => {
+            setCopied(done ? line : '');
+          });
+        }}
+      >
+        <CopyIcon done={copied !== '' && copied === line} />
+      </button>
+    </div>
+  );
+}
+
+/** Gives the focus back to what had it, once the menu is gone and unless something else took it meanwhile. */
+function useFocusBack(): void {
+  const before = useRef<Element | null>(null);
+  // Before the first entry takes the focus: effects run in their order.
+  useLayoutEffect(() => {
+    before.current = document.activeElement;
+  }, []);
+  useEffect(
+    () => () => {
+      const element = before.current;
+      const isFree = document.activeElement === document.body || document.activeElement === null;
+      if (isFree && (element instanceof HTMLElement || element instanceof SVGElement)) element.focus();
+    },
+    [],
+  );
+}
+
+function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
+  const words = useWords();
+  const frame = useView((state) => state.frame);
+  const { closeMenu, openMenu, say } = useActions();
+  const { playground } = usePage();
+  const ref = useRef<HTMLElement>(null);
+  const [place, setPlace] = useState({ left: menu.x, top: menu.y });
+  const [focused, setFocused] = useState<MenuEntry>();
+  const content = frame === undefined ? undefined : menuContent(menu.target, frame, words);
+  const gone = content === undefined;
+  useFocusBack();
+  useEffect(() => {
+    if (gone) closeMenu();
+  }, [gone, closeMenu]);
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (element === null) return;
+    const { width, height } = element.getBoundingClientRect();
+    setPlace({
+      left: Math.max(EDGE, Math.min(menu.x, window.innerWidth - width - EDGE)),
+      top: Math.max(EDGE, Math.min(menu.y, window.innerHeight - height - EDGE)),
+    });
+  }, [menu]);
+  if (content === undefined) return undefined;
+  const choose = (entry: MenuEntry): void => {
+    if ('menu' in entry) return openMenu(entry.menu, menu.x, menu.y);
+    closeMenu();
+    if ('line' in entry) say(entry.line);
+    else entry.run(playground);
+  };
+  const back = (): void => {
+    if (content.parent !== undefined) openMenu(content.parent, menu.x, menu.y);
+  };
+  const sideways = (way: 'ArrowLeft' | 'ArrowRight'): void => {
+    if (way === 'ArrowLeft') back();
+    else if (focused !== undefined && 'menu' in focused) choose(focused);
+  };
+  return (
+    <section ref={ref} className="context-menu" style={place} aria-label={`${words.controls.actions}: ${content.title}`}>
+      <header>
+        {content.parent !== undefined && (
+          <button type="button" className="icon-button" aria-label={words.controls.back} onClick={back}>
+            ‹
+          </button>
+        )}
+        <strong>{content.title}</strong>
+      </header>
+      <MenuList label={content.title} menu={ref} of={menu} onClose={closeMenu} onSideways={sideways}>
+        <Entries content={content} onFocus={setFocused} onChoose={choose} />
+      </MenuList>
+      <LineOf entry={focused} />
+    </section>
+  );
+}
+
+/** The open menu, if there is one. */
+export function ContextMenu(): JSX.Element | undefined {
+  const menu = useView((state) => state.menu);
+  return menu === undefined ? undefined : <Menu menu={menu} />;
+}

@@ -1,0 +1,28 @@
+/** What can be done with what is stored: an entry of the log, a key. */
+
+import { endpointOf } from '#base/text/member-urls.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
+import type { Selection } from '#protocol/selection.ts';
+import { quoteWord } from '#base/text/shell-quote.ts';
+import type { Catalogue } from '#web/i18n/en/messages.ts';
+import { say, why, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
+
+/** Returns the key in a log entry's label, unless it is shortened, is not UTF-8, or has an ambiguous `=`. */
+export function keyOfLabel(label: string): string | undefined {
+  const [, deleted, put] = /^del ([^\s…\ufffd]+)$|^([^\s=…\ufffd]+)=[^=]*$/.exec(label) ?? [];
+  return deleted ?? put;
+}
+
+export function entryGroups(target: Extract<Selection, { readonly type: 'entry' }>, frame: Frame, words: Catalogue): MenuGroups {
+  const view = frame.members.find(({ name }) => name === target.member);
+  const label = view?.log.cells.find(({ index }) => index === target.index)?.label ?? '';
+  const key = keyOfLabel(label);
+  return [[why(target, words)], ...(key === undefined ? [] : [keyEntries(key, view, words)])];
+}
+
+export function keyEntries(key: string, member: MemberView | undefined, words: Catalogue): readonly MenuEntry[] {
+  const { entries } = words.controls;
+  const at = member === undefined || member.number === 1 ? 'etcdctl' : `etcdctl --endpoints=${endpointOf(member.clientUrl)}`;
+  const word = `${key.startsWith('-') ? '-- ' : ''}${quoteWord(key)}`;
+  return [say('get', `${entries.getKey}: ${key}`, `${at} get ${word}`), say('del', `${entries.deleteKey}: ${key}`, `${at} del ${word}`)];
+}

@@ -1,0 +1,71 @@
+/**
+ * What a menu offers: for each thing that can be pointed at, what can be done to it. Whatever changes the cluster is a
+ * line.
+ */
+
+import type { Frame, MemberView } from '#protocol/frame.ts';
+import type { MenuTarget } from '#web/store/state.ts';
+import type { Catalogue } from '#web/i18n/en/messages.ts';
+import { clientName } from '#web/shared/text/client-name.ts';
+import { entryGroups, keyEntries } from '#web/features/menus/data-menu.ts';
+import { memberGroups, partGroups } from '#web/features/menus/member-menu.ts';
+import { why, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
+import { clientGroups, linkGroups, messageGroups } from '#web/features/menus/network-menu.ts';
+import { presetEntries, stageGroups } from '#web/features/menus/stage-menu.ts';
+
+export interface MenuContent {
+  readonly title: string;
+  readonly groups: MenuGroups;
+  /** Where “back” leads. */
+  readonly parent: MenuTarget | undefined;
+}
+
+/** What a menu shows now; undefined if what it is about is gone. */
+export function menuContent(target: MenuTarget, frame: Frame, words: Catalogue): MenuContent | undefined {
+  const { controls } = words;
+  const member = (name: string): MemberView | undefined => frame.members.find((each) => each.name === name);
+  switch (target.type) {
+    case 'member': {
+      const view = member(target.name);
+      return view === undefined ? undefined : { title: view.name, groups: memberGroups(view, frame, words), parent: undefined };
+    }
+    case 'disk':
+    case 'clock':
+    case 'crash':
+    case 'links': {
+      const view = member(target.member);
+      const parent = { type: 'member' as const, name: target.member };
+      return view === undefined
+        ? undefined
+        : { title: controls.menuOf[target.type](view.name), groups: partGroups(target.type, view, frame, words), parent };
+    }
+    case 'link': {
+      const { from, to } = target;
+      const title = controls.menuOf.link(clientName(from, words), clientName(to, words));
+      const parent: MenuTarget | undefined = member(from) === undefined ? undefined : { type: 'links', member: from };
+      return { title, groups: linkGroups(from, to, words), parent };
+    }
+    case 'message': {
+      const message = frame.messages.find(({ id }) => id === target.id);
+      if (message === undefined) return { title: controls.menuOf.gone, groups: [[why(target, words)]], parent: undefined };
+      const title = controls.menuOf.message(words.kinds[message.kind], clientName(message.from, words), clientName(message.to, words));
+      return { title, groups: messageGroups(message, words), parent: undefined };
+    }
+    case 'entry':
+      return { title: controls.menuOf.entry(target.index, target.member), groups: entryGroups(target, frame, words), parent: undefined };
+    case 'client':
+      return { title: clientName(target.name, words), groups: clientGroups(target.name, frame, words), parent: undefined };
+    case 'key':
+      return {
+        title: controls.menuOf.key(target.key),
+        groups: [keyEntries(target.key, undefined, words), [why(target, words)]],
+        parent: undefined,
+      };
+    case 'presets':
+      return { title: controls.menuOf.presets, groups: [presetEntries(frame, words)], parent: { type: 'stage' } };
+    case 'stage':
+      return { title: controls.menuOf.stage, groups: stageGroups(frame, words), parent: undefined };
+    default:
+      return { title: controls.actions, groups: [[why(target, words)]], parent: undefined };
+  }
+}

@@ -1,0 +1,101 @@
+/**
+ * What the palette finds: the page's commands, what can be done to each member, ready-made situations, steps, and a
+ * line that is typed in it.
+ */
+
+import { patternText } from '#base/text/pattern-text.ts';
+import { linkLine } from '#web/store/command-lines.ts';
+import { STEP_CHOICES, type StepChoice } from '#web/store/saved/preferences.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
+import type { Catalogue } from '#web/i18n/en/messages.ts';
+import { menuContent } from '#web/features/menus/menu-content.ts';
+import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
+import { COMMANDS, isOffered, PAGE_COMMANDS, type PageCommand } from '#web/shared/commands/page-commands.ts';
+
+export type PaletteItem = { readonly id: string; readonly text: string; readonly keys: string | undefined } & (
+  | { readonly type: 'command'; readonly command: PageCommand }
+  | { readonly type: 'step'; readonly step: StepChoice }
+  | { readonly type: 'line'; readonly line: string; readonly typed: boolean }
+);
+
+/** Items shown at once. */
+export const PALETTE_MAX = 60;
+
+const lines = (prefix: string, groups: readonly (readonly MenuEntry[])[], name: (text: string) => string): readonly PaletteItem[] =>
+  groups
+    .flat()
+    .flatMap((entry) =>
+      'line' in entry
+        ? [{ type: 'line', id: `${prefix}/${entry.id}`, text: name(entry.text), keys: undefined, line: entry.line, typed: false }]
+        : [],
+    );
+
+/** Everything, in the order in which it is listed without a search. */
+export function paletteItems(state: PlaygroundState, words: Catalogue): readonly PaletteItem[] {
+  const { frame } = state;
+  if (frame === undefined) return [];
+  const { commands, palette } = words.controls;
+  const own = PAGE_COMMANDS.filter((id) => id !== 'palette' && isOffered(id, state)).map((command): PaletteItem => ({
+    type: 'command',
+    id: command,
+    text: commands[command],
+    keys: COMMANDS[command].key,
+    command,
+  }));
+  const steps = STEP_CHOICES.map((step): PaletteItem => ({
+    type: 'step',
+    id: `step/${step}`,
+    text: palette.stepSize(words.transport.stepSizes[step]),
+    keys: undefined,
+    step,
+  }));
+  const presets = menuContent({ type: 'presets' }, frame, words)?.groups ?? [];
+  const members = frame.members.flatMap(({ name }) =>
+    [
+      { type: 'member' as const, name },
+      { type: 'disk' as const, member: name },
+      { type: 'clock' as const, member: name },
+    ].flatMap((target) =>
+      lines(`${target.type}/${name}`, menuContent(target, frame, words)?.groups ?? [], (text) => palette.ofMember(text, name)),
+    ),
+  );
+  const links = frame.members.flatMap((a, at) =>
+    frame.members.slice(at + 1).map((b): PaletteItem => {
+      const text = `${words.controls.menuOf.link(a.name, b.name)}: ${words.controls.entries.cutBoth}`;
+      return {
+        type: 'line',
+        id: `link/${a.name}/${b.name}`,
+        text,
+        keys: undefined,
+        line: linkLine(a.name, b.name, 'both', '--cut'),
+        typed: false,
+      };
+    }),
+  );
+  return [...own, ...lines('preset', presets, (text) => text), ...steps, ...members, ...links];
+}
+
+/** A line of the shell, as opposed to words to look for. */
+const isLine = (query: string): boolean => /^(play|etcdctl|etcdutl|curl|http|at)\s+\S/.test(query.trim());
+
+/** Those in which every word of the query stands, best first; a typed line comes before all. */
+export function findItems(items: readonly PaletteItem[], query: string, words: Catalogue): readonly PaletteItem[] {
+  const asked = query.trim().toLowerCase();
+  const wanted = asked.split(/\s+/).filter((word) => word !== '');
+  const scored = items.flatMap((item, at) => {
+    const text = `${item.text} ${item.type === 'line' ? item.line : ''}`.toLowerCase();
+    if (!wanted.every((word) => text.includes(word))) return [];
+    const starts = item.text.toLowerCase().startsWith(asked)
+      ? 0
+      : new RegExp(`(^|[\\s:])${patternText(wanted[0] ?? '')}`).test(text)
+        ? 1
+        : 2;
+    return [{ item, rank: starts * 10_000 + at }];
+  });
+  const found = scored.sort((a, b) => a.rank - b.rank).map(({ item }) => item);
+  const line = query.trim();
+  const typed: readonly PaletteItem[] = isLine(query)
+    ? [{ type: 'line', id: 'typed', text: words.controls.palette.run(line), keys: undefined, line, typed: true }]
+    : [];
+  return [...typed, ...found].slice(0, PALETTE_MAX);
+}

@@ -1,0 +1,46 @@
+/** What can be done to the whole cluster, and ready-made situations. */
+
+import type { Frame } from '#protocol/frame.ts';
+import { PRESETS, presetLines } from '#web/store/presets.ts';
+import type { Catalogue } from '#web/i18n/en/messages.ts';
+import { COMMANDS } from '#web/shared/commands/page-commands.ts';
+import { command, more, say, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
+
+/** What “split” cuts into, from its line: `2 | 3`. */
+function sidesOf(line: string): string {
+  return line
+    .replace('play partition ', '')
+    .split(' / ')
+    .map((side) => side.split(',').length)
+    .join(' | ');
+}
+
+export function presetEntries(frame: Frame, words: Catalogue): readonly MenuEntry[] {
+  return PRESETS.flatMap((preset) => {
+    const lines = presetLines(preset, frame.members);
+    const [first] = lines;
+    if (first === undefined) return [];
+    const text = preset === 'split' ? words.controls.splitInto(sidesOf(first)) : words.controls.presets[preset];
+    return [say(preset, text, lines.join('; '))];
+  });
+}
+
+export function stageGroups(frame: Frame, words: Catalogue): MenuGroups {
+  const { entries } = words.controls;
+  const several = frame.members.length > 1;
+  return [
+    [
+      command('request', words),
+      ...(several
+        ? [
+            command('sides', words),
+            say('heal', words.controls.commands.heal, 'play heal', COMMANDS.heal.key),
+            say('align', entries.alignTimers, 'play timers align'),
+            say('spread', entries.spreadTimers, 'play timers spread'),
+            more('presets', entries.presets, { type: 'presets' }),
+          ]
+        : []),
+    ],
+    (['undo', 'bookmark', 'breakpoints', 'table', 'newCluster', 'share'] as const).map((id) => command(id, words)),
+  ];
+}

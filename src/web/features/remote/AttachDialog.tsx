@@ -1,0 +1,40 @@
+/**
+ * The dialog "Show a real cluster": a form if `etcd-playground` serves the page, otherwise a link to the page that
+ * connects directly.
+ */
+
+import type { JSX } from 'react';
+import { chineseAttached } from '#web/i18n/zh-CN/page/attached.ts';
+import { englishAttached } from '#web/i18n/en/page/attached.ts';
+import { AttachForm } from '#web/features/remote/AttachForm.tsx';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import '#web/features/data/data.css';
+
+/** Beside the playground's own page. */
+const PAGE = './real.html';
+
+export function AttachDialog(): JSX.Element {
+  const { attach: words } = useView((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
+  const { attach } = useActions();
+  return (
+    <Dialog title={words.title}>
+      {attach === undefined ? (
+        <>
+          <p>{words.elsewhere}</p>
+          <p>
+            <a className="button button-strong" href={PAGE}>
+              {words.open}
+            </a>
+          </p>
+          <p className="quiet">{words.command}</p>
+        </>
+      ) : (
+        <>
+          <p className="quiet">{words.explained}</p>
+          <AttachForm attach={attach} hasFiles words={words} />
+        </>
+      )}
+    </Dialog>
+  );
+}

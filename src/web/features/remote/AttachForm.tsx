@@ -1,0 +1,73 @@
+/** The form for a real cluster's endpoints and credentials. */
+
+import { useState, type JSX, type SubmitEvent } from 'react';
+import type { AttachAnswer, AttachQuery } from '#protocol/attached.ts';
+import type { AttachedWords } from '#web/i18n/en/page/attached.ts';
+import { TextField } from '#web/shared/components/TextField.tsx';
+import '#web/features/remote/attached.css';
+
+const FILES = ['ca', 'cert', 'key'] as const;
+const EMPTY_QUERY: AttachQuery = { endpoints: '', user: '', password: '', ca: '', cert: '', key: '' };
+
+interface AttachFormProps {
+  /** Opens the cluster's page, or returns the error. */
+  readonly attach: (query: AttachQuery) => Promise<AttachAnswer>;
+  /** Whether to offer certificate files; a browser that connects directly uses its own. */
+  readonly hasFiles: boolean;
+  readonly words: AttachedWords['attach'];
+}
+
+export function AttachForm({ attach, hasFiles, words }: AttachFormProps): JSX.Element {
+  const [query, setQuery] = useState(EMPTY_QUERY);
+  const [answer, setAnswer] = useState<AttachAnswer>();
+  const set = (part: Partial<AttachQuery>): void => setQuery((before) => ({ ...before, ...part }));
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    void attach(query).then(setAnswer);
+  };
+  return (
+    <form className="attach-form" onSubmit={submit} aria-label={words.title}>
+      <TextField
+        label={words.endpoints}
+        value={query.endpoints}
+        onChange={(endpoints) => set({ endpoints })}
+        required
+        placeholder="http://127.0.0.1:2379,http://127.0.0.1:2479"
+      />
+      <details>
+        <summary>{hasFiles ? words.more : words.user}</summary>
+        <div className="fields fields-wrap">
+          <TextField label={words.user} value={query.user} onChange={(user) => set({ user })} required={query.password !== ''} />
+          <label className="field field-grow">
+            <span>{words.password}</span>
+            <input type="password" autoComplete="off" value={query.password} onChange={({ target }) => set({ password: target.value })} />
+          </label>
+        </div>
+        {hasFiles &&
+          FILES.map((name) => (
+            <label key={name} className="field">
+              <span>{words.files[name]}</span>
+              <input
+                type="file"
+                accept=".pem,.crt,.cer,.key"
+                onChange={({ target }) => {
+                  const [file] = target.files ?? [];
+                  if (file === undefined) set({ [name]: '' });
+                  // An empty file must be rejected as invalid, not taken for a request to connect without TLS.
+                  else void file.text().then((text) => set({ [name]: text === '' ? '\n' : text }));
+                }}
+              />
+            </label>
+          ))}
+      </details>
+      <button type="submit" className="button button-strong">
+        {words.show}
+      </button>
+      {answer?.type === 'error' && (
+        <p className="data-error" role="alert">
+          {words.problems[answer.problem]} {answer.detail !== '' && <small className="quiet">({answer.detail})</small>}
+        </p>
+      )}
+    </form>
+  );
+}

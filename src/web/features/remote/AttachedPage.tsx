@@ -1,0 +1,153 @@
+/** The page of a real cluster: its ring, what its members tell, what was seen of them, and its data. */
+
+import { useEffect, useMemo, useRef, useState, type JSX } from 'react';
+import type { RealCluster } from '#protocol/attached.ts';
+import type { DataSource } from '#protocol/data/data.ts';
+import { chineseAttached } from '#web/i18n/zh-CN/page/attached.ts';
+import { englishAttached } from '#web/i18n/en/page/attached.ts';
+import { ConfirmLine, type PendingConfirmations } from '#web/features/remote/ConfirmLine.tsx';
+import { CopyForm, type CopyActions } from '#web/features/remote/CopyForm.tsx';
+import { PageTools } from '#web/features/remote/PageTools.tsx';
+import { leaderOf } from '#web/features/remote/real-frame.ts';
+import { RealMembers, Troubles, Warnings } from '#web/features/remote/RealMembers.tsx';
+import { RealRing } from '#web/features/remote/RealRing.tsx';
+import { EMPTY_TAPE, withEarlier, withSample, type SampleStore, type SeenTape } from '#web/features/remote/seen-tape.ts';
+import { SeenTimeline } from '#web/features/remote/SeenTimeline.tsx';
+import { DataViews } from '#web/features/data/DataViews.tsx';
+import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
+import { PlaygroundContext, usePage, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import '#web/features/data/data.css';
+import '#web/features/remote/attached.css';
+
+/** Delay between a response and the next poll. */
+const POLL_MILLIS = 2000;
+
+interface Seen {
+  readonly tape: SeenTape;
+  readonly isServerDown: boolean;
+}
+
+/** Polls the cluster while the page is visible, and at once after a command. */
+function useCluster(look: () => Promise<RealCluster>, kept: SampleStore): Seen {
+  const [seen, setSeen] = useState<Seen>({ tape: EMPTY_TAPE, isServerDown: false });
+  const isBegun = useRef(false);
+  const ended = useView(({ data }) => data.runs.filter(({ output }) => !output.busy).at(-1)?.id);
+  useEffect(() => {
+    let isOver = false;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const again = (): void => {
+      if (!isOver) timer = setTimeout(ask, POLL_MILLIS);
+    };
+    const ask = (): void => {
+      if (document.visibilityState === 'hidden') {
+        again();
+        return;
+      }
+      look()
+        .then((cluster) => {
+          if (isOver) return;
+          const sample = { at: Date.now(), cluster };
+          setSeen(({ tape }) => ({ tape: withSample(tape, sample), isServerDown: false }));
+          if (!isBegun.current)
+            void kept.earlier(cluster).then((earlier) => setSeen((now) => ({ ...now, tape: withEarlier(now.tape, earlier) })));
+          isBegun.current = true;
+          void kept.keep(sample);
+        })
+        .catch(() => {
+          if (!isOver) setSeen((before) => ({ ...before, isServerDown: true }));
+        })
+        .finally(again);
+    };
+    ask();
+    return () => {
+      isOver = true;
+      clearTimeout(timer);
+    };
+  }, [look, kept, ended]);
+  return seen;
+}
+
+/** The data views over the cluster as it is now. */
+function RealData({ sourceOf, mayWrite }: Pick<AttachedPageProps, 'sourceOf'> & Pick<RealCluster, 'mayWrite'>): JSX.Element {
+  const page = usePage();
+  const context = useMemo(() => ({ ...page, playground: { ...page.playground, source: sourceOf(mayWrite) } }), [page, sourceOf, mayWrite]);
+  return (
+    <PlaygroundContext value={context}>
+      <DataViews />
+    </PlaygroundContext>
+  );
+}
+
+export interface AttachedPageProps extends CopyActions {
+  readonly kept: SampleStore;
+  /** Asks for the cluster, and shows it to the data views. */
+  readonly look: () => Promise<RealCluster>;
+  readonly sourceOf: (mayWrite: boolean) => DataSource;
+  readonly agreement: PendingConfirmations;
+}
+
+export function AttachedPage({ look, kept, sourceOf, agreement, ...copying }: AttachedPageProps): JSX.Element {
+  const words = useView((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
+  const { name } = useWords();
+  const { tape, isServerDown } = useCluster(look, kept);
+  const [at, setAt] = useState<number>();
+  const newest = tape.samples.at(-1)?.cluster;
+  const past = at === undefined ? undefined : tape.samples.find((sample) => sample.at === at)?.cluster;
+  const cluster = past ?? newest;
+  const leader = cluster === undefined ? undefined : leaderOf(cluster);
+  const isAnswered = cluster?.members.some(({ status }) => status !== undefined) === true;
+  const headline =
+    cluster === undefined
+      ? words.looking
+      : !isAnswered
+        ? words.nobody
+        : leader === undefined
+          ? words.noLeader
+          : words.leads(leader.name, leader.term);
+  const kind = newest?.mayWrite === true ? 'write' : 'read';
+  return (
+    <div className="attached">
+      <header className="attached-header">
+        <h1>{name}</h1>
+        <strong className="attached-kind">{words.title[kind]}</strong>
+        <p className="headline" role="status">
+          {headline}
+        </p>
+        <PageTools />
+      </header>
+      <main>
+        <p className="quiet">{words.explained[kind]}</p>
+        {isServerDown && (
+          <p className="data-error" role="alert">
+            {words.lost}
+          </p>
+        )}
+        {cluster !== undefined && <Warnings cluster={cluster} words={words} />}
+        {cluster !== undefined && <Troubles cluster={cluster} words={words} />}
+        <div className="attached-parts">
+          <div className="attached-data">
+            {cluster !== undefined && cluster.members.length > 0 && (
+              <div className="card">
+                <RealRing cluster={cluster} words={words} />
+                <RealMembers cluster={cluster} words={words} />
+              </div>
+            )}
+            <SeenTimeline tape={tape} shown={at} onShow={setAt} words={words.tape} />
+          </div>
+          {past !== undefined && <p className="card quiet">{words.past}</p>}
+          {newest !== undefined && newest.members.length > 0 && (
+            <div className="attached-data" hidden={past !== undefined}>
+              <section className="card attached-views" aria-label={words.data}>
+                <ErrorBoundary>
+                  <RealData sourceOf={sourceOf} mayWrite={newest.mayWrite} />
+                </ErrorBoundary>
+              </section>
+              <CopyForm {...copying} words={words} />
+            </div>
+          )}
+        </div>
+      </main>
+      <ConfirmLine agreement={agreement} words={words.confirm} />
+    </div>
+  );
+}

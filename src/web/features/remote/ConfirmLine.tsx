@@ -1,0 +1,64 @@
+/** Shows the command that a click stands for before it changes a real cluster. */
+
+import { useEffect, useRef, useSyncExternalStore, type JSX } from 'react';
+import type { AttachedWords } from '#web/i18n/en/page/attached.ts';
+
+/** Commands that wait for the user's confirmation. */
+export interface PendingConfirmations {
+  readonly subscribe: (listener: () => void) => () => void;
+  /** The first one. */
+  readonly line: () => string | undefined;
+  readonly answer: (agreed: boolean) => void;
+}
+
+export function ConfirmLine({
+  agreement,
+  words,
+}: {
+  readonly agreement: PendingConfirmations;
+  readonly words: AttachedWords['confirm'];
+}): JSX.Element | null {
+  const line = useSyncExternalStore(agreement.subscribe, agreement.line);
+  return line === undefined ? null : <Question key={line} line={line} answer={agreement.answer} words={words} />;
+}
+
+function Question({
+  line,
+  answer,
+  words,
+}: {
+  readonly line: string;
+  readonly answer: (agreed: boolean) => void;
+  readonly words: AttachedWords['confirm'];
+}): JSX.Element {
+  const ref = useRef<HTMLDialogElement>(null);
+  useEffect(() => {
+    ref.current?.showModal();
+  }, []);
+  return (
+    <dialog
+      ref={ref}
+      className="dialog"
+      aria-label={words.title}
+      onCancel={(event) => {
+        event.preventDefault();
+        answer(false);
+      }}
+    >
+      <div className="dialog-body">
+        <h2>{words.title}</h2>
+        <p>{words.explained}</p>
+        <pre className="value">{line}</pre>
+        <div className="choice">
+          {/* The browser begins at the first button: a key that is still held changes nothing. */}
+          <button type="button" className="button" onClick={() => answer(false)}>
+            {words.cancel}
+          </button>
+          <button type="button" className="button button-danger" onClick={() => answer(true)}>
+            {words.send}
+          </button>
+        </div>
+      </div>
+    </dialog>
+  );
+}

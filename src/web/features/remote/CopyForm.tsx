@@ -1,0 +1,67 @@
+/** Takes keys of the real cluster along into a new cluster in this tab. */
+
+import { useState, type JSX, type SubmitEvent } from 'react';
+import { utf8 } from '#base/bytes.ts';
+import type { CopyAnswer, CopyQuery } from '#protocol/attached.ts';
+import { COPY_BYTES_MAX, COPY_KEYS_MAX } from '#protocol/data/snapshot.ts';
+import type { AttachedWords } from '#web/i18n/en/page/attached.ts';
+import { sizeText } from '#web/shared/text/size-text.ts';
+import { TextField } from '#web/shared/components/TextField.tsx';
+import { useDataMember } from '#web/features/data/parts/use-data.ts';
+
+export interface CopyActions {
+  readonly copy: (query: CopyQuery) => Promise<CopyAnswer>;
+  /** Leaves this page for a cluster that begins with the copy. @returns whether the browser could keep it */
+  readonly openCopy: (text: string) => boolean;
+}
+
+export function CopyForm({ copy, openCopy, words }: CopyActions & { readonly words: AttachedWords }): JSX.Element {
+  const member = useDataMember();
+  const [prefix, setPrefix] = useState('');
+  const [isBusy, setBusy] = useState(false);
+  const [answer, setAnswer] = useState<CopyAnswer>();
+  const [failure, setFailure] = useState<string>();
+  const open = (text: string): void => {
+    if (!openCopy(text)) setFailure(words.copy.notKept);
+  };
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    if (member === undefined) return;
+    setBusy(true);
+    setFailure(undefined);
+    setAnswer(undefined);
+    copy({ type: 'copy', member: member.id, prefix: utf8(prefix) })
+      .then((found) => {
+        if (found.error !== undefined) setFailure(found.error);
+        else if (found.copied < found.count) setAnswer(found);
+        else open(found.text);
+      })
+      .catch(() => setFailure(words.lost))
+      .finally(() => setBusy(false));
+  };
+  return (
+    <form className="card attached-copy" onSubmit={submit} aria-label={words.copy.title}>
+      <h2>{words.copy.title}</h2>
+      <p className="quiet">{words.copy.explained(COPY_KEYS_MAX, sizeText(COPY_BYTES_MAX))}</p>
+      <div className="fields">
+        <TextField label={words.copy.prefix} value={prefix} onChange={setPrefix} />
+        <button type="submit" className="button button-strong" disabled={isBusy || member === undefined}>
+          {words.copy.take}
+        </button>
+      </div>
+      {answer !== undefined && (
+        <p role="status">
+          {words.copy.cut(answer.copied, answer.count)}{' '}
+          <button type="button" className="link-button" onClick={() => open(answer.text)}>
+            {words.copy.open}
+          </button>
+        </p>
+      )}
+      {failure !== undefined && (
+        <p className="data-error" role="alert">
+          {failure}
+        </p>
+      )}
+    </form>
+  );
+}

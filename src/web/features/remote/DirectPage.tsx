@@ -1,0 +1,40 @@
+/** The start page of `real.html`, where the browser connects to a cluster directly. */
+
+import type { JSX } from 'react';
+import type { AttachAnswer, AttachQuery } from '#protocol/attached.ts';
+import { chineseAttached } from '#web/i18n/zh-CN/page/attached.ts';
+import { englishAttached } from '#web/i18n/en/page/attached.ts';
+import { AttachForm } from '#web/features/remote/AttachForm.tsx';
+import { PageTools } from '#web/features/remote/PageTools.tsx';
+import { useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import '#web/features/data/data.css';
+import '#web/features/remote/attached.css';
+
+interface DirectPageProps {
+  /** This page's origin, which etcd's `--cors` has to allow. */
+  readonly origin: string;
+  readonly attach: (query: AttachQuery) => Promise<AttachAnswer>;
+}
+
+export function DirectPage({ origin, attach }: DirectPageProps): JSX.Element {
+  const { attach: words } = useView((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
+  const { name } = useWords();
+  return (
+    <div className="attached">
+      <header className="attached-header">
+        <h1>{name}</h1>
+        <PageTools />
+      </header>
+      <main className="card attached-direct">
+        <h2>{words.title}</h2>
+        <p>{words.direct(origin)}</p>
+        {origin.startsWith('https:') && <p>{words.secure}</p>}
+        <AttachForm attach={attach} hasFiles={false} words={words} />
+        <p className="quiet">{words.command}</p>
+        <p>
+          <a href="./">{words.back}</a>
+        </p>
+      </main>
+    </div>
+  );
+}

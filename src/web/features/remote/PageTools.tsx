@@ -1,0 +1,27 @@
+/** Language and theme, on the pages of real clusters. */
+
+import type { JSX } from 'react';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+
+export function PageTools(): JSX.Element {
+  const { header, name } = useWords();
+  const language = useView((state) => state.language);
+  const other = useView((state) => state.theme) === 'light' ? 'dark' : 'light';
+  const { setLanguage, setTheme } = useActions();
+  return (
+    <nav className="page-tools" aria-label={name}>
+      <button
+        type="button"
+        className="text-button"
+        lang={language === 'en' ? 'zh-CN' : 'en'}
+        aria-label={header.languageLabel}
+        onClick={() => setLanguage(language === 'en' ? 'zh' : 'en')}
+      >
+        {header.language}
+      </button>
+      <button type="button" className="text-button" aria-label={header.themeLabel(header.theme[other])} onClick={() => setTheme(other)}>
+        {header.theme[other]}
+      </button>
+    </nav>
+  );
+}

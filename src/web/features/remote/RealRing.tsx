@@ -1,0 +1,46 @@
+/** The members of a real cluster on a ring, with role and term. */
+
+import type { JSX } from 'react';
+import type { RealCluster } from '#protocol/attached.ts';
+import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
+import { ringAngle, ringPoint } from '#web/features/cluster/drawing/ring-layout.ts';
+import { crownAbove } from '#web/features/cluster/drawing/stage-shape.ts';
+import type { AttachedWords } from '#web/i18n/en/page/attached.ts';
+import { nameIn, realMemberView, stateOf } from '#web/features/remote/real-frame.ts';
+import { useWords } from '#web/shared/hooks/playground-context.ts';
+
+const HEIGHT = 410;
+/** Room beside the ring for a member's name. */
+const MARGIN = 76;
+/** Members up to which there is room for larger discs. */
+const FEW = 5;
+
+export function RealRing({ cluster, words }: { readonly cluster: RealCluster; readonly words: AttachedWords }): JSX.Element {
+  const { stage } = useWords();
+  const { members } = cluster;
+  const radius = members.length > FEW ? 26 : 36;
+  // No wider than needed: a phone scales the drawing down, and its text with it.
+  const width = members.length > FEW ? 600 : 400;
+  const ring = { centre: { x: width / 2, y: 196 }, rx: width / 2 - MARGIN, ry: 126 };
+  return (
+    <svg className="real-ring" viewBox={`0 0 ${width} ${HEIGHT}`} role="img" aria-label={words.ring}>
+      {members.length > 1 && <ellipse className="ring ring-track" cx={ring.centre.x} cy={ring.centre.y} rx={ring.rx} ry={ring.ry} />}
+      {members.map((member, at) => {
+        const place = members.length === 1 ? ring.centre : ringPoint(ring, ringAngle(at, members.length), 1);
+        const label = { x: 0, y: radius + 26, anchor: 'middle' as const };
+        const shape = { member: realMemberView(cluster, member), place, radius, label, crown: crownAbove(radius) };
+        return (
+          <g key={member.id} transform={`translate(${place.x} ${place.y})`}>
+            <MemberDrawing shape={shape} termWord={stage.term} now={undefined} />
+            <text className="member-name" y={label.y} textAnchor="middle">
+              {nameIn(cluster, member)}
+            </text>
+            <text className="member-role" y={label.y + 18} textAnchor="middle">
+              {words.states[stateOf(member)]}
+            </text>
+          </g>
+        );
+      })}
+    </svg>
+  );
+}

@@ -1,0 +1,104 @@
+/**
+ * Converts a real cluster to a frame for drawings and data views. It holds the members that answer; what etcd does not
+ * report is left empty.
+ */
+
+import type { RealCluster, RealMember } from '#protocol/attached.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
+import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
+
+/** How far the clock goes on without an answer. */
+const AHEAD_MICROS = 10_000_000;
+
+export type MemberState = 'leader' | 'follower' | 'learner' | 'leaderless' | 'silent' | 'unasked' | 'unstarted';
+
+export function stateOf({ id, name, status, isLearner, endpoints, clientUrls }: RealMember): MemberState {
+  if (status !== undefined)
+    return status.leader === '' ? 'leaderless' : status.leader === id ? 'leader' : isLearner ? 'learner' : 'follower';
+  if (endpoints.length > 0) return 'silent';
+  return name === '' && clientUrls.length === 0 ? 'unstarted' : 'unasked';
+}
+
+/** etcd takes the same name twice: then the id tells them apart. */
+export function nameIn({ members }: RealCluster, { id, name }: RealMember): string {
+  if (name === '') return id;
+  return members.filter((other) => other.name === name).length > 1 ? `${name} (${id})` : name;
+}
+
+/** The leader of the highest term that any member reports; an older leader may not know of it yet. */
+export function leaderOf(cluster: RealCluster): { readonly id: string; readonly name: string; readonly term: number } | undefined {
+  const told = cluster.members.flatMap(({ status }) => (status === undefined || status.leader === '' ? [] : [status]));
+  const newest = told.toSorted((a, b) => b.term - a.term)[0];
+  if (newest === undefined) return undefined;
+  const member = cluster.members.find(({ id }) => id === newest.leader);
+  return { id: newest.leader, name: member === undefined ? newest.leader : nameIn(cluster, member), term: newest.term };
+}
+
+/** Returns the vote counts if no leader is known and fewer voters respond than an election needs. */
+export function missingQuorum(cluster: RealCluster): Readonly<Record<'answering' | 'voters' | 'quorum', number>> | undefined {
+  const voters = cluster.members.filter(({ isLearner }) => !isLearner);
+  const answering = voters.filter(({ status }) => status !== undefined).length;
+  const quorum = Math.floor(voters.length / 2) + 1;
+  return voters.length > 0 && answering < quorum && leaderOf(cluster) === undefined
+    ? { answering, voters: voters.length, quorum }
+    : undefined;
+}
+
+export function realMemberView(cluster: RealCluster, member: RealMember): MemberView {
+  const { status } = member;
+  const state = stateOf(member);
+  return {
+    ...PLAIN_MEMBER,
+    name: nameIn(cluster, member),
+    id: member.id,
+    clientUrl: member.endpoints[0] ?? '',
+    life: status === undefined ? 'dead' : 'up',
+    // It may well run: it is drawn empty, and not crossed out.
+    incarnation: status === undefined ? 0 : 1,
+    role: state === 'leader' ? 'leader' : 'follower',
+    learner: member.isLearner,
+    term: status?.term ?? 0,
+    applied: status?.applied ?? 0,
+    lastIndex: status?.index ?? 0,
+    revision: status?.revision ?? 0,
+  };
+}
+
+/** @param now the page's clock, µs */
+export function realFrame(cluster: RealCluster, now: number): Frame {
+  const leader = leaderOf(cluster);
+  const members = cluster.members.filter(({ status }) => status !== undefined).map((member) => realMemberView(cluster, member));
+  return {
+    run: {
+      engine: '',
+      profile: '',
+      seed: 0,
+      nodes: members.length,
+      generation: 1,
+      heartbeatMicros: 0,
+      electionMicros: 0,
+      storage: 'memory',
+      secondTab: false,
+    },
+    now,
+    rate: 1,
+    until: now + AHEAD_MICROS,
+    playing: true,
+    pace: { type: 'fixed', rate: 1 },
+    members,
+    clients: [],
+    messages: [],
+    crowd: [],
+    links: [],
+    partition: [],
+    headline:
+      leader === undefined
+        ? { type: 'no-leader', electing: [], quorumPossible: true, rescue: [] }
+        : { type: 'leader', leader: leader.name, term: leader.term, commit: 0, stale: [] },
+    safe: true,
+    safety: [],
+    head: 0,
+    looking: false,
+    since: 0,
+  };
+}

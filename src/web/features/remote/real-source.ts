@@ -1,0 +1,82 @@
+/** A real cluster as the source of the data views. */
+
+import type { RealCluster } from '#protocol/attached.ts';
+import type { AnswerTo, AuthQuery, ClusterAnswer, ClusterQuery, DataAnswer, DataQuery, DataSource } from '#protocol/data/data.ts';
+import { leaderOf, nameIn, stateOf } from '#web/features/remote/real-frame.ts';
+
+/** Asks the server, which is of the same build. */
+type AskServer = (query: DataQuery) => Promise<DataAnswer>;
+
+const EMPTY_CLUSTER: RealCluster = { id: '', mayWrite: false, members: [], endpoints: [] };
+
+function clusterAnswer(cluster: RealCluster, { member }: ClusterQuery): ClusterAnswer {
+  const leader = leaderOf(cluster);
+  const voters = cluster.members.filter(({ isLearner }) => !isLearner).length;
+  const versions = cluster.members.flatMap(({ status }) => (status === undefined ? [] : [status.version]));
+  return {
+    type: 'cluster',
+    at: 0,
+    member,
+    error: undefined,
+    version: versions[0] ?? '',
+    voters,
+    quorum: Math.floor(voters / 2) + 1,
+    leader: leader?.name ?? '',
+    lastIndex: Math.max(0, ...cluster.members.map(({ status }) => status?.index ?? 0)),
+    rows: cluster.members.map((one) => ({
+      name: stateOf(one) === 'unstarted' ? '' : nameIn(cluster, one),
+      id: one.id,
+      peerUrls: one.peerUrls,
+      // Commands go to the addresses that were given.
+      clientUrls: one.endpoints.length > 0 ? one.endpoints : one.clientUrls,
+      isLearner: one.isLearner,
+      isMember: true,
+      status:
+        one.status === undefined
+          ? undefined
+          : { ...one.status, role: stateOf(one), lastIndex: one.status.index, quota: one.status.quota, busyUntil: undefined },
+      match: undefined,
+      alarms: one.alarms,
+    })),
+  };
+}
+
+/**
+ * @param writes whether the server carries changes
+ * @param seen the cluster as it was seen last
+ * @param now the page's clock, µs
+ */
+export function realSource(ask: AskServer, writes: boolean, seen: () => RealCluster | undefined, now: () => number): DataSource {
+  let users: { readonly id: string; readonly answer: Promise<DataAnswer> } | undefined;
+  /** Each question about users is an entry of the cluster's log: it is put once. */
+  const askUsers = (query: AuthQuery): Promise<DataAnswer> => {
+    const id = `${query.member} ${query.asked ?? ''} ${query.offset ?? 0}`;
+    if (users?.id !== id) users = { id, answer: ask(query) };
+    return users.answer;
+  };
+  const find = async (query: DataQuery): Promise<DataAnswer> => {
+    const cluster = seen() ?? EMPTY_CLUSTER;
+    if (query.type === 'cluster') return clusterAnswer(cluster, query);
+    if (query.type === 'auth') return askUsers(query);
+    const answer = await ask(query);
+    if (answer.type !== 'leases') return answer;
+    const isPrimary = leaderOf(cluster)?.id === answer.member;
+    // The server tells what is left.
+    const leases = answer.leases.map((lease) => ({
+      ...lease,
+      expiresAt: lease.expiresAt === undefined ? undefined : now() + lease.expiresAt,
+    }));
+    return { ...answer, isPrimary, leases };
+  };
+  return {
+    flags: { faults: false, internals: false, writes, shell: false },
+    ask: async <Q extends DataQuery>(query: Q): Promise<AnswerTo<Q>> => {
+      // The views know members by name, the server by id.
+      const cluster = seen() ?? EMPTY_CLUSTER;
+      const member = 'member' in query ? query.member : '';
+      const id = cluster.members.find((one) => nameIn(cluster, one) === member)?.id ?? member;
+      const asked = 'member' in query && query.type !== 'cluster' ? { ...query, member: id } : query;
+      return { ...(await find(asked)), member } as AnswerTo<Q>; // the server answers as it is asked
+    },
+  };
+}

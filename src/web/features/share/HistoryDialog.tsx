@@ -1,0 +1,84 @@
+/** A history that somebody brought: whether an order explains it, and the operations that show it. */
+
+import { useMemo, type JSX } from 'react';
+import { HISTORY_MODELS, type HistoryAnswer } from '#protocol/why/client-history.ts';
+import type { HistoryState } from '#web/store/state.ts';
+import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
+import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { useActions, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useSize } from '#web/shared/hooks/use-size.ts';
+import '#web/features/member/inspector.css';
+import '#web/features/analysis/safety/safety.css';
+import '#web/shared/styles/share.css';
+
+type Judged = Extract<HistoryAnswer, { readonly type: 'judged' }>;
+
+const noTime = (): string => '';
+
+function Operations({ judged }: { readonly judged: Judged }): JSX.Element {
+  const words = useWords();
+  const [ref, size] = useSize<HTMLDivElement>();
+  const { operations, verdict, count, initial } = judged;
+  const scene = useMemo(() => {
+    const last = Math.max(...operations.map(({ invokedAt, returnedAt }) => returnedAt ?? invokedAt));
+    return operationsScene(operations, last + 1, Math.max(280, size.width));
+  }, [operations, size.width]);
+  return (
+    <div ref={ref} className="history">
+      <p className="quiet">{words.history.explained[verdict]}</p>
+      {verdict !== 'not linearizable' && operations.length < count && (
+        <p className="quiet">{words.history.shown(operations.length, count)}</p>
+      )}
+      {verdict === 'not linearizable' && <p>{words.history.begins(initial)}</p>}
+      <OperationsDrawing scene={scene} clientOf={words.history.process} titleOf={({ text }) => text} timeOf={noTime} />
+      <ol className="history-list">
+        {operations.map(({ client, call, text, place, isStuck }) => (
+          <li key={call} className={isStuck === true ? 'history-stuck' : undefined}>
+            {words.history.process(client)} <code>{text}</code> <span className="quiet">{words.history.place(place)}</span>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+export function HistoryDialog({ history }: { readonly history: HistoryState }): JSX.Element {
+  const words = useWords();
+  const { judgeAs } = useActions();
+  const { name, options, answer } = history;
+  const { model, initial = '' } = options;
+  return (
+    <Dialog title={words.history.title(name)} isTall>
+      <p role="status">
+        {answer === undefined && words.history.working}
+        {answer?.type === 'error' && words.history.failed(answer.line, answer.message)}
+        {answer?.type === 'judged' && <strong>{words.history.verdict(answer)}</strong>}
+      </p>
+      <label className="field-row">
+        {words.history.model}{' '}
+        <select value={model ?? ''} onChange={({ target }) => judgeAs({ model: HISTORY_MODELS.find((each) => each === target.value) })}>
+          <option value="">
+            {words.history.guessed}
+            {model === undefined && answer?.type === 'judged' && `: ${words.history.models[answer.model]}`}
+          </option>
+          {HISTORY_MODELS.map((each) => (
+            <option key={each} value={each}>
+              {words.history.models[each]}
+            </option>
+          ))}
+        </select>
+      </label>
+      <label className="field-row">
+        {words.history.initial}{' '}
+        <input
+          type="text"
+          value={initial}
+          placeholder={words.history.initialHint}
+          onChange={({ target }) => judgeAs({ initial: target.value === '' ? undefined : target.value })}
+        />
+      </label>
+      {answer?.type === 'judged' && answer.operations.length > 0 && <Operations judged={answer} />}
+    </Dialog>
+  );
+}

@@ -1,0 +1,33 @@
+/** The link to the beat of a lesson: to copy, or for the cameras of a class. */
+
+import { useState, type JSX } from 'react';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { AddressField } from '#web/features/share/AddressField.tsx';
+import { QrButton } from '#web/features/share/QrButton.tsx';
+import { QrCode } from '#web/shared/components/QrCode.tsx';
+
+export function LessonLink({ copy }: { readonly copy: (text: string) => void }): JSX.Element | undefined {
+  const words = useWords();
+  const { lessonLink, showSheets } = useActions();
+  const lesson = useView((state) => state.lesson);
+  const [qr, setQr] = useState(false);
+  if (lesson === undefined || lesson.name === '') return undefined;
+  const address = lessonLink(lesson.name, lesson.beat);
+  return (
+    <section>
+      <h3>{words.lesson.link}</h3>
+      <p>{words.lesson.linkExplained}</p>
+      <div className="share-row">
+        <AddressField value={address} label={words.lesson.link} />
+        <button type="button" className="button button-strong" onClick={() => copy(address)}>
+          {words.share.copyLink}
+        </button>
+        <QrButton name={words.share.showQr} shown={qr} onShown={setQr} />
+        <button type="button" className="button" onClick={() => showSheets([lesson.name])}>
+          {words.lesson.paper}
+        </button>
+      </div>
+      {qr && <QrCode text={address} label={words.lesson.linkQr} onClose={() => setQr(false)} />}
+    </section>
+  );
+}

@@ -1,0 +1,54 @@
+/** A file comes in: chosen, or dropped anywhere on the page. */
+
+import { useEffect, useRef, useState, type JSX } from 'react';
+import { useActions, useWords } from '#web/shared/hooks/playground-context.ts';
+import { FileInput } from '#web/shared/components/FileInput.tsx';
+
+export function OpenFileButton(): JSX.Element {
+  const words = useWords();
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <button type="button" className="button" onClick={() => input.current?.click()}>
+        {words.share.openFile}
+      </button>
+      <FileInput input={input} label={words.share.openFile} />
+    </>
+  );
+}
+
+const holdsFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
+
+/** Covers the page while a file is dragged over it. */
+export function DropPlace(): JSX.Element | undefined {
+  const words = useWords();
+  const { openFile } = useActions();
+  const [over, setOver] = useState(false);
+  useEffect(() => {
+    const onDragOver = (event: DragEvent): void => {
+      if (!holdsFile(event)) return;
+      event.preventDefault();
+      setOver(true);
+    };
+    const onDragLeave = (event: DragEvent): void => {
+      // Only the one that leaves the window has nowhere to go.
+      if (event.relatedTarget === null) setOver(false);
+    };
+    const onDrop = (event: DragEvent): void => {
+      if (!holdsFile(event)) return;
+      event.preventDefault();
+      setOver(false);
+      openFile(...(event.dataTransfer?.files ?? []));
+    };
+    window.addEventListener('dragover', onDragOver);
+    window.addEventListener('dragleave', onDragLeave);
+    window.addEventListener('drop', onDrop);
+    return () => {
+      window.removeEventListener('dragover', onDragOver);
+      window.removeEventListener('dragleave', onDragLeave);
+      window.removeEventListener('drop', onDrop);
+    };
+  }, [openFile]);
+  if (!over) return undefined;
+  return <div className="drop-place">{words.share.dropHere}</div>;
+}

@@ -1,0 +1,60 @@
+/** Short named runs to open, or to hand to a room as a link or a QR code. */
+
+import { useState, type JSX } from 'react';
+import { SCENARIO_IDS, type ScenarioId } from '#protocol/scenario.ts';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { QrButton } from '#web/features/share/QrButton.tsx';
+import { QrCode } from '#web/shared/components/QrCode.tsx';
+import '#web/shared/styles/share.css';
+
+function Scenario({ id, onSaid }: { readonly id: ScenarioId; readonly onSaid: (text: string) => void }): JSX.Element {
+  const words = useWords();
+  const { copy, lessonLink, openLesson } = useActions();
+  const opening = useView((state) => state.lessonOpening !== undefined);
+  const [qr, setQr] = useState(false);
+  const link = lessonLink(id, 0);
+  const { name, shows } = words.scenarios.of[id];
+  return (
+    <li className="scenario" aria-label={name}>
+      <h3>{name}</h3>
+      <p>{shows}</p>
+      <div className="share-row">
+        <button type="button" className="button button-strong" disabled={opening} onClick={() => openLesson(id, 0)}>
+          {words.scenarios.open}
+        </button>
+        <button
+          type="button"
+          className="button"
+          onClick={() => {
+            void copy(link).then((done) => {
+              if (done) onSaid(words.share.copied);
+            });
+          }}
+        >
+          {words.scenarios.copyLink}
+        </button>
+        <QrButton name={words.scenarios.qr} shown={qr} onShown={setQr} />
+      </div>
+      {qr && <QrCode text={link} label={words.scenarios.qrLabel(name)} onClose={() => setQr(false)} />}
+    </li>
+  );
+}
+
+export function ScenariosDialog(): JSX.Element {
+  const words = useWords();
+  const [said, setSaid] = useState('');
+  return (
+    <Dialog title={words.scenarios.title}>
+      <p>{words.scenarios.about}</p>
+      <p className="share-said" role="status">
+        {said}
+      </p>
+      <ul className="scenarios">
+        {SCENARIO_IDS.map((id) => (
+          <Scenario key={id} id={id} onSaid={setSaid} />
+        ))}
+      </ul>
+    </Dialog>
+  );
+}

@@ -1,0 +1,18 @@
+import { useMemo, type JSX } from 'react';
+import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
+import { useWords } from '#web/shared/hooks/playground-context.ts';
+
+/** Warns if the run in `file` contains credentials or the data of a real cluster. */
+export function SensitiveWarning({ file }: { readonly file: string }): JSX.Element | undefined {
+  const words = useWords().share;
+  const kinds = useMemo(() => sensitiveInRunFile(file), [file]);
+  if (kinds.length === 0) return undefined;
+  return (
+    <div className="share-warning" role="alert">
+      {kinds.map((kind) => (
+        <strong key={kind}>{words.sensitive[kind]} </strong>
+      ))}
+      {words.notEncrypted}
+    </div>
+  );
+}

@@ -1,0 +1,227 @@
+/** What can be taken away of a run: a link, files, texts for other tools, a frame for another page. */
+
+import { useEffect, useState, type JSX } from 'react';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { useActions, usePage, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { AddressField } from '#web/features/share/AddressField.tsx';
+import { QrButton } from '#web/features/share/QrButton.tsx';
+import { QrCode } from '#web/shared/components/QrCode.tsx';
+import { QR_TEXT_MAX } from '#protocol/shared-run.ts';
+import { LessonLink } from '#web/features/share/LessonLink.tsx';
+import { OpenFileButton } from '#web/features/share/OpenFile.tsx';
+import { SensitiveWarning } from '#web/features/share/SensitiveWarning.tsx';
+import { saveFile } from '#web/shared/save-file.ts';
+import { clientName } from '#web/shared/text/client-name.ts';
+import { concerns } from '#web/features/space-time/drawing/flights-of-selection.ts';
+import { mermaidText } from '#web/features/share/drawing/mermaid-text.ts';
+import { shivizText } from '#web/features/share/drawing/shiviz-text.ts';
+import { isLoadFailure } from '#web/store/load-failure.ts';
+import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
+import type { SharedRun } from '#web/store/actions/tools.ts';
+import type { History } from '#protocol/history.ts';
+import '#web/shared/styles/share.css';
+
+/** Virtual time before the shown instant that goes into a diagram, µs. */
+const STRETCH = 30_000_000;
+/** Of it without the quiet stretches, µs. */
+const BUSY = 200_000;
+
+/** What was done last, or what failed. */
+type Said = { readonly type: 'none' | 'working' | 'copied' } | { readonly type: 'failed'; readonly reason: string };
+
+interface LinkPartProps {
+  readonly address: string;
+  readonly playing: boolean;
+  readonly onPlaying: (playing: boolean) => void;
+  readonly copy: (text: string) => void;
+}
+
+function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Element {
+  const words = useWords();
+  const [qr, setQr] = useState(false);
+  return (
+    <section>
+      <h3>{words.share.link}</h3>
+      <p>{words.share.linkExplained}</p>
+      <fieldset className="share-row">
+        <legend className="visually-hidden">{words.share.opens}</legend>
+        {([false, true] as const).map((runs) => (
+          <label key={String(runs)} className="check">
+            <input type="radio" name="share-time" checked={playing === runs} onChange={() => onPlaying(runs)} />
+            <span>{runs ? words.share.running : words.share.paused}</span>
+          </label>
+        ))}
+      </fieldset>
+      <div className="share-row">
+        <AddressField value={address} label={words.share.link} />
+        <button type="button" className="button button-strong" onClick={() => copy(address)}>
+          {words.share.copyLink}
+        </button>
+        <QrButton name={words.share.showQr} shown={qr} onShown={setQr} />
+      </div>
+      {qr && address.length <= QR_TEXT_MAX && <QrCode text={address} label={words.share.qrLabel} onClose={() => setQr(false)} />}
+      {qr && address.length > QR_TEXT_MAX && <p className="share-note">{words.share.qrTooLong(address.length)}</p>}
+    </section>
+  );
+}
+
+function FilesPart({ shared, onSaveTrace }: { readonly shared: SharedRun; readonly onSaveTrace: () => void }): JSX.Element {
+  const words = useWords();
+  return (
+    <section>
+      <h3>{words.share.files}</h3>
+      <div className="share-row">
+        <button type="button" className="button" onClick={() => saveFile('run.json', shared.file, 'application/json')}>
+          {words.share.saveRun}
+        </button>
+        <button type="button" className="button" onClick={onSaveTrace}>
+          {words.share.saveTrace}
+        </button>
+        <OpenFileButton />
+      </div>
+      <p>{words.share.dropExplained}</p>
+    </section>
+  );
+}
+
+/** Diagrams and texts of what happened last. */
+function ToolsPart({
+  copy,
+  act,
+}: {
+  readonly copy: (text: string) => void;
+  readonly act: (work: () => Promise<void>) => void;
+}): JSX.Element {
+  const words = useWords();
+  const { history } = useActions();
+  const { playground } = usePage();
+  const nameOf = (lane: string): string => clientName(lane, words);
+  const selected = useView((state) => state.selected);
+  const related = useView((state) => state.related);
+  const only = concerns(selected, related);
+  const known = async (): Promise<{ readonly found: History; readonly now: number }> => {
+    const now = playground.store.getState().frame?.now ?? 0;
+    const found = await history({ from: Math.max(0, now - STRETCH), to: now, heartbeats: false });
+    if (found.members.length === 0) throw new Error(words.share.noHistory);
+    return { found, now };
+  };
+  const svg = async (): Promise<string> => {
+    const { found, now } = await known();
+    const { diagramSvg } = await import('#web/features/share/diagram-picture.tsx');
+    return diagramSvg({ history: found, now, busy: BUSY, words, nameOf });
+  };
+  const exports: readonly (readonly [string, () => Promise<void>])[] = [
+    [words.share.svg, async () => saveFile('space-time.svg', await svg(), 'image/svg+xml')],
+    [
+      words.share.png,
+      async () => {
+        const { svgToPng } = await import('#web/features/share/diagram-picture.tsx');
+        saveFile('space-time.png', await svgToPng(await svg()));
+      },
+    ],
+    [
+      only === undefined ? words.share.mermaid : words.share.mermaidOfSelection,
+      async () => {
+        const { found, now } = await known();
+        copy(mermaidText(found, { from: Math.max(0, now - STRETCH), to: now, only, words, nameOf }));
+      },
+    ],
+    [words.share.shiviz, async () => saveFile('shiviz.log', shivizText((await known()).found, words))],
+  ];
+  return (
+    <section>
+      <h3>{words.share.tools}</h3>
+      <p>{words.share.stretch}</p>
+      <div className="share-row">
+        {exports.map(([name, work]) => (
+          <button key={name} type="button" className="button" onClick={() => act(work)}>
+            {name}
+          </button>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function EmbedPart({ address, copy }: { readonly address: string; readonly copy: (text: string) => void }): JSX.Element {
+  const words = useWords();
+  const html = `<iframe src="${address.replace('#', '?embed#')}" title="etcd playground" width="800" height="520"></iframe>`;
+  return (
+    <section>
+      <h3>{words.share.embed}</h3>
+      <p>{words.share.embedExplained}</p>
+      <div className="share-row">
+        <AddressField value={html} label={words.share.embed} />
+        <button type="button" className="button" onClick={() => copy(html)}>
+          {words.share.copyEmbed}
+        </button>
+      </div>
+    </section>
+  );
+}
+
+export function ShareDialog(): JSX.Element {
+  const words = useWords();
+  const { copy: copyText, sharedRun, show, traceJson, setLoadFailed } = useActions();
+  const generation = useView((state) => state.frame?.run.generation);
+  const [shared, setShared] = useState<SharedRun>();
+  const [said, setSaid] = useState<Said>({ type: 'none' });
+  const [playing, setPlaying] = useState(false);
+  const act = (work: () => Promise<void>): void => {
+    setSaid({ type: 'working' });
+    work().then(
+      () => setSaid((now) => (now.type === 'working' ? { type: 'none' } : now)),
+      (error: unknown) => {
+        if (isLoadFailure(error)) setLoadFailed(true);
+        setSaid({ type: 'failed', reason: error instanceof Error ? error.message : String(error) });
+      },
+    );
+  };
+  const copy = (text: string): void => {
+    void copyText(text).then((done) => setSaid(done ? { type: 'copied' } : { type: 'failed', reason: text }));
+  };
+  const saveTrace = async (known: SharedRun): Promise<void> => {
+    const trace = await traceJson();
+    // The run goes on behind the dialog, so a client may have sent credentials since it was opened.
+    const latest = await sharedRun(playing);
+    if (sensitiveInRunFile(latest.file).length > sensitiveInRunFile(known.file).length) setShared(latest);
+    else saveFile('trace.json', trace, 'application/json');
+  };
+  useEffect(() => {
+    let wanted = true;
+    sharedRun(playing).then(
+      (found) => {
+        if (wanted) setShared(found);
+      },
+      (error: unknown) => {
+        if (wanted) setSaid({ type: 'failed', reason: error instanceof Error ? error.message : String(error) });
+      },
+    );
+    return () => {
+      wanted = false;
+    };
+  }, [sharedRun, generation, playing]);
+  return (
+    <Dialog title={words.share.title}>
+      <div className="share">
+        {shared !== undefined && <SensitiveWarning file={shared.file} />}
+        <LessonLink copy={copy} />
+        {shared?.address !== undefined && <LinkPart address={shared.address} playing={playing} onPlaying={setPlaying} copy={copy} />}
+        {shared !== undefined && shared.address === undefined && <p className="share-note">{words.share.linkTooLong(shared.length)}</p>}
+        {shared !== undefined && <FilesPart shared={shared} onSaveTrace={() => act(() => saveTrace(shared))} />}
+        <p>
+          <button type="button" className="button" onClick={() => show('scenarios')}>
+            {words.scenarios.more}
+          </button>
+        </p>
+        <ToolsPart copy={copy} act={act} />
+        {shared?.address !== undefined && <EmbedPart address={shared.address} copy={copy} />}
+        <p className={said.type === 'failed' ? 'share-said share-failed' : 'share-said'} role="status">
+          {said.type === 'copied' && words.share.copied}
+          {said.type === 'working' && words.share.working}
+          {said.type === 'failed' && words.share.failed(said.reason)}
+        </p>
+      </div>
+    </Dialog>
+  );
+}

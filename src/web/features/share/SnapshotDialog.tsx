@@ -1,0 +1,58 @@
+/** A snapshot file of a real etcd: what is in it, and a new cluster that begins with its keys. */
+
+import { useState, type JSX } from 'react';
+import { COPY_BYTES_MAX, COPY_KEYS_MAX, SNAPSHOT_BYTES_MAX } from '#protocol/data/snapshot.ts';
+import { chineseSnapshot } from '#web/i18n/zh-CN/page/snapshot.ts';
+import { englishSnapshot } from '#web/i18n/en/page/snapshot.ts';
+import type { SnapshotState } from '#web/store/state.ts';
+import { sizeText } from '#web/shared/text/size-text.ts';
+import { TextField } from '#web/shared/components/TextField.tsx';
+import { Dialog } from '#web/shared/components/Dialog.tsx';
+import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import '#web/features/data/data.css';
+import '#web/shared/styles/share.css';
+
+export function SnapshotDialog({ snapshot: { file, prefix, answer } }: { readonly snapshot: SnapshotState }): JSX.Element {
+  const words = useView((state) => state.language) === 'zh' ? chineseSnapshot : englishSnapshot;
+  const { readSnapshot, openCopy } = useActions();
+  const [typed, setTyped] = useState(prefix);
+  return (
+    <Dialog title={words.title(file.name)}>
+      <p role="status" className={answer?.type === 'error' ? 'data-error' : undefined}>
+        {answer === undefined && words.working}
+        {answer?.type === 'error' && words.problem(answer.problem, sizeText(SNAPSHOT_BYTES_MAX))}
+        {answer?.type === 'ok' && `${words.found(answer.version, answer.revision)} ${words.count(answer.count, prefix)}`}
+        {answer?.type === 'ok' && answer.copied < answer.count && ` ${words.cut(answer.copied)}`}
+      </p>
+      {answer?.type !== 'error' && (
+        <>
+          <p className="quiet">{words.explained(COPY_KEYS_MAX, sizeText(COPY_BYTES_MAX))}</p>
+          <form
+            className="fields"
+            onSubmit={(event) => {
+              event.preventDefault();
+              readSnapshot(typed);
+            }}
+          >
+            <TextField label={words.prefix} value={typed} onChange={setTyped} />
+            <button type="submit" className="button" disabled={typed === prefix}>
+              {words.choose}
+            </button>
+          </form>
+          <div>
+            <button
+              type="button"
+              className="button button-strong"
+              disabled={answer === undefined || answer.copied === 0 || typed !== prefix}
+              onClick={() => {
+                if (answer !== undefined) openCopy(file.name, answer.text);
+              }}
+            >
+              {words.begin}
+            </button>
+          </div>
+        </>
+      )}
+    </Dialog>
+  );
+}

@@ -1,0 +1,61 @@
+/** What can be done with a message, by click or number key. On one's own the index of a commit is typed. */
+
+import { useState, type JSX } from 'react';
+import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { useTakeoverWords } from '#web/features/takeover/takeover-words.ts';
+import type { AskedView } from '#protocol/takeover.ts';
+
+function CommitIndex({ asked }: { readonly asked: AskedView }): JSX.Element {
+  const words = useTakeoverWords();
+  const { decide } = useActions();
+  const [text, setText] = useState('');
+  const { commit, last } = asked.self;
+  const index = Number(text);
+  const isPossible = text !== '' && Number.isInteger(index) && index >= commit && index <= last.index;
+  return (
+    <form
+      className="takeover-index"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (isPossible) decide({ does: 'commit', index });
+      }}
+    >
+      <label>
+        {words.upTo}{' '}
+        <input
+          type="number"
+          inputMode="numeric"
+          min={commit}
+          max={last.index}
+          value={text}
+          onChange={({ target }) => setText(target.value)}
+        />
+      </label>
+      <button type="submit" className="button button-strong" disabled={!isPossible}>
+        {words.decide}
+      </button>
+    </form>
+  );
+}
+
+export function Choices({ asked }: { readonly asked: AskedView }): JSX.Element {
+  const words = useTakeoverWords();
+  const { decide } = useActions();
+  const isHelped = useView((state) => state.game.grade === 'help');
+  if (asked.kind === 'commit' && !isHelped) return <CommitIndex asked={asked} />;
+  return (
+    <ol className="lesson-answers" aria-label={words.choices}>
+      {asked.choices.map((choice, i) => (
+        <li key={i}>
+          <button type="button" onClick={() => decide(choice)}>
+            <kbd aria-hidden>{i + 1}</kbd>
+            <span>
+              {words.choice(asked, choice)}
+              {isHelped && <span className="lesson-verdict">{words.because(asked, choice)}</span>}
+            </span>
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}

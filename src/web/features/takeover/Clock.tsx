@@ -1,0 +1,27 @@
+/** Wall time that is left for an answer. When it is over the member takes its own step. */
+
+import { useEffect, useState, type JSX } from 'react';
+import { CLOCK_MILLIS } from '#web/store/takeover-game.ts';
+import { useActions } from '#web/shared/hooks/playground-context.ts';
+import { useTakeoverWords } from '#web/features/takeover/takeover-words.ts';
+
+const SECOND = 1000;
+
+export function Clock(): JSX.Element {
+  const words = useTakeoverWords();
+  const { decide } = useActions();
+  const [left, setLeft] = useState(CLOCK_MILLIS / SECOND);
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      if (left <= 1) decide(undefined);
+      else setLeft(left - 1);
+    }, SECOND);
+    return () => clearTimeout(timer);
+  }, [left, decide]);
+  return (
+    <span className="takeover-clock" role="timer">
+      <progress max={CLOCK_MILLIS / SECOND} value={left} aria-hidden />
+      {words.left(left)}
+    </span>
+  );
+}

@@ -1,0 +1,61 @@
+/** How hard it is, and who plays: a class takes turns on one screen. */
+
+import type { JSX } from 'react';
+import { GRADES, PLAYERS_MAX } from '#web/store/takeover-game.ts';
+import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { useTakeoverWords } from '#web/features/takeover/takeover-words.ts';
+
+const NAME_MAX = 30;
+
+/** Who plays, how each has done, and who is next. */
+function Players(): JSX.Element {
+  const words = useTakeoverWords();
+  const { namePlayer } = useActions();
+  const { players, next } = useView((state) => state.game);
+  return (
+    <ol className="takeover-players" aria-label={words.players}>
+      {players.map(({ name, right, answers }, i) => (
+        <li key={i} aria-current={i === next}>
+          <input
+            aria-label={words.nameOf(i + 1)}
+            value={name}
+            placeholder={words.player(i + 1)}
+            maxLength={NAME_MAX}
+            onChange={({ target }) => namePlayer(i, target.value)}
+          />
+          <span>{words.score(right, answers)}</span>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+export function Game(): JSX.Element {
+  const words = useTakeoverWords();
+  const { setGrade, setPlayers } = useActions();
+  const { grade, players } = useView((state) => state.game);
+  const [only] = players;
+  return (
+    <div className="takeover-game">
+      <div className="choice" role="group" aria-label={words.grade}>
+        {GRADES.map((each) => (
+          <button key={each} type="button" className="button" aria-pressed={each === grade} onClick={() => setGrade(each)}>
+            {words.grades[each]}
+          </button>
+        ))}
+      </div>
+      <p className="takeover-count">
+        <label>
+          {words.players}{' '}
+          <select value={players.length} onChange={({ target }) => setPlayers(Number(target.value))}>
+            {Array.from({ length: PLAYERS_MAX }, (_, i) => (
+              <option key={i}>{i + 1}</option>
+            ))}
+          </select>
+        </label>
+        {players.length === 1 && only !== undefined && only.answers > 0 && <span>{words.score(only.right, only.answers)}</span>}
+      </p>
+      {players.length > 1 && <Players />}
+    </div>
+  );
+}

@@ -1,0 +1,60 @@
+/** Entries that are sent, above the member's own: where they meet decides whether they fit. */
+
+import type { JSX } from 'react';
+import { useView } from '#web/shared/hooks/playground-context.ts';
+import { useTakeoverWords } from '#web/features/takeover/takeover-words.ts';
+import type { AskedView } from '#protocol/takeover.ts';
+import { termClass } from '#web/shared/drawing/term-color.ts';
+
+/** Columns at most: the newest. */
+const COLUMNS_MAX = 8;
+
+export function LogRows({ asked }: { readonly asked: AskedView }): JSX.Element | undefined {
+  const words = useTakeoverWords();
+  const member = useView((state) => state.takeover?.member);
+  const cells = useView((state) => state.frame?.members.find(({ name }) => name === member)?.log.cells) ?? [];
+  if (asked.kind !== 'append' && asked.kind !== 'old-leader') return undefined;
+  const sent = [asked.place, ...asked.entries].filter(({ index }) => index > 0);
+  if (sent.length === 0) return undefined;
+  const last = Math.max(asked.self.last.index, ...sent.map(({ index }) => index));
+  const first = Math.max(1, last - COLUMNS_MAX + 1, Math.min(asked.place.index, asked.self.last.index) - 1);
+  const columns = Array.from({ length: last - first + 1 }, (_, i) => first + i);
+  const rows = [
+    { name: asked.from, entries: sent },
+    { name: words.yours, entries: cells },
+  ];
+  return (
+    <table className="takeover-log">
+      <thead>
+        <tr>
+          <td />
+          {columns.map((index) => (
+            <th key={index} scope="col">
+              {index}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ name, entries }) => (
+          <tr key={name}>
+            <th scope="row">{name}</th>
+            {columns.map((index) => {
+              const term = entries.find((entry) => entry.index === index)?.term;
+              const isPlace = entries === sent && index === asked.place.index;
+              return (
+                <td key={index}>
+                  {term !== undefined && (
+                    <span className={termClass(term)} data-place={isPlace}>
+                      {term}
+                    </span>
+                  )}
+                </td>
+              );
+            })}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,30 @@
+/** The member that the visitor decides for, beside the stage. */
+
+import type { JSX } from 'react';
+import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { Game } from '#web/features/takeover/Game.tsx';
+import { useTakeoverWords } from '#web/features/takeover/takeover-words.ts';
+import { Turn } from '#web/features/takeover/Turn.tsx';
+import '#web/features/course/lesson.css';
+import '#web/features/takeover/takeover.css';
+
+export function TakeoverPanel(): JSX.Element | undefined {
+  const words = useTakeoverWords();
+  const { handBack } = useActions();
+  const takeover = useView((state) => state.takeover);
+  if (takeover === undefined) return undefined;
+  return (
+    <section className="card lesson takeover sheet" aria-label={words.region}>
+      <header>
+        <h2>{words.title(takeover.member)}</h2>
+        <button type="button" className="text-button" onClick={handBack}>
+          {words.handBack}
+        </button>
+      </header>
+      <div className="lesson-body">
+        <Turn takeover={takeover} />
+        <Game />
+      </div>
+    </section>
+  );
+}

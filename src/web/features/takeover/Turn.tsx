@@ -1,0 +1,131 @@
+/** What a member is asked, what it knows, and what can be done; then what it would have done by itself, and why. */
+
+import { useEffect, useRef, type JSX } from 'react';
+import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
+import { useInspectWords } from '#web/shared/text/inspect-words.ts';
+import { askedNow } from '#web/store/actions/takeover-actions.ts';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { Choices } from '#web/features/takeover/Choices.tsx';
+import { Clock } from '#web/features/takeover/Clock.tsx';
+import { LogRows } from '#web/features/takeover/LogRows.tsx';
+import { useTakeoverWords } from '#web/features/takeover/takeover-words.ts';
+import type { AskedView, TakeoverView, VerdictView } from '#protocol/takeover.ts';
+import '#web/features/course/lesson.css';
+import '#web/features/takeover/takeover.css';
+
+function Asked({ asked, round }: { readonly asked: AskedView; readonly round: number }): JSX.Element {
+  const words = useTakeoverWords();
+  const { grade, players, next } = useView((state) => state.game);
+  const isAlone = useView((state) => state.lesson !== undefined) || players.length === 1;
+  return (
+    <>
+      <div className="takeover-round">
+        <span>
+          {words.round(round)}
+          {!isAlone && <strong> · {players[next]?.name || words.player(next + 1)}</strong>}
+        </span>
+        {grade === 'clock' && <Clock key={asked.event} />}
+      </div>
+      <p className="takeover-question">{words.question(asked)}</p>
+      <dl className="takeover-self">
+        {words.self(asked).map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      <LogRows asked={asked} />
+      <Choices key={asked.event} asked={asked} />
+    </>
+  );
+}
+
+/** What became of the last answer. */
+function Verdict({ last }: { readonly last: VerdictView }): JSX.Element {
+  const words = useTakeoverWords();
+  const { isRight, chosen } = last;
+  const head = isRight ? words.right : chosen === undefined ? words.late(last) : words.wrong(last);
+  return (
+    <div className="takeover-verdict" data-state={isRight ? 'right' : 'wrong'}>
+      <p className="takeover-said">{chosen === undefined ? words.question(last.asked) : words.chosen(last.asked, chosen)}</p>
+      <p>
+        <strong>{head}</strong> {words.reason(last)}
+      </p>
+      {!isRight && chosen !== undefined && <p>{words.consequence(last)}</p>}
+    </div>
+  );
+}
+
+/** Guarantees that are broken by now, whoever broke them. */
+function Broken(): JSX.Element | undefined {
+  const { broken } = useTakeoverWords();
+  const listed = useWords().names;
+  const { property } = useInspectWords().safety;
+  const safety = useView((state) => state.frame?.safety);
+  const names = (safety ?? []).flatMap((each) => (each.state === 'violated' ? [property(each.property).name] : []));
+  if (names.length === 0) return undefined;
+  return (
+    <p className="takeover-broken">
+      <strong>{broken}</strong> {listed(names)}
+    </p>
+  );
+}
+
+/** A lesson cannot be done any more once a guarantee is broken that it asks for. */
+function Again(): JSX.Element | undefined {
+  const { again } = useWords().lesson;
+  const { openLesson } = useActions();
+  const lesson = useView((state) => state.lesson);
+  const isSafe = useView((state) => state.frame?.safe !== false);
+  if (isSafe || lesson?.phase !== 'doing' || lesson.name === '') return undefined;
+  return (
+    <button type="button" className="button" onClick={() => openLesson(lesson.name, lesson.beat)}>
+      {again}
+    </button>
+  );
+}
+
+function GoOn(): JSX.Element {
+  const words = useTakeoverWords();
+  const { goOn } = useActions();
+  return (
+    <button type="button" className="button button-strong" onClick={goOn}>
+      {words.goOn} <kbd aria-hidden>↵</kbd>
+    </button>
+  );
+}
+
+/** Nothing is asked now. */
+function Waiting({ member }: { readonly member: string }): JSX.Element | undefined {
+  const words = useTakeoverWords();
+  const life = useView((state) => state.frame?.members.find(({ name }) => name === member)?.life);
+  const isPlaying = useView((state) => state.frame?.playing === true);
+  const isPast = useView((state) => state.frame?.looking === true);
+  const isOver = useView((state) => state.lesson?.phase === 'standing');
+  const isDown = life === 'dead' || life === 'crashed';
+  if (isOver) return undefined;
+  return <p className="takeover-waits">{isPast ? words.past : isDown ? words.down(member) : isPlaying ? words.waits : words.paused}</p>;
+}
+
+export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Element {
+  const { member, answers, last } = takeover;
+  const { isTold, grade } = useView((state) => state.game);
+  const asked = useView(askedNow);
+  const waits = takeover.asked !== undefined;
+  const ref = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    scrollToNew(ref.current?.closest<HTMLElement>('.lesson-body') ?? null, ref.current);
+  }, [asked?.event, answers]);
+  return (
+    <div className="takeover-turn" aria-live="polite" ref={ref}>
+      {/* Against the clock nobody stops to read it: it stands there with the next question. */}
+      {last !== undefined && (asked === undefined || grade === 'clock') && <Verdict last={last} />}
+      <Broken />
+      <Again />
+      {asked !== undefined && <Asked asked={asked} round={answers + 1} />}
+      {waits && isTold && <GoOn />}
+      {asked === undefined && !(waits && isTold) && <Waiting member={member} />}
+    </div>
+  );
+}

@@ -1,0 +1,27 @@
+/** A terminal whose program waits while time stands says so, whatever stopped it: a breakpoint, a pause, a step. */
+
+import type { JSX } from 'react';
+import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+
+export function StandingTime({ name }: { readonly name: string }): JSX.Element | undefined {
+  const words = useWords().transport;
+  const { play } = useActions();
+  const waits = useView(({ terminals, frame }) => screenOf(terminals, name).busy && frame?.playing === false && !frame.looking);
+  const member = useView(({ takeover }) => (takeover?.asked === undefined ? undefined : takeover.member));
+  if (!waits) return undefined;
+  if (member !== undefined)
+    return (
+      <div className="tline quiet terminal-waits" role="status">
+        {words.needsDecision(member)}
+      </div>
+    );
+  return (
+    <div className="tline quiet terminal-waits" role="status">
+      {words.needsTime}{' '}
+      <button type="button" className="text-button" onClick={play}>
+        {words.run}
+      </button>
+    </div>
+  );
+}

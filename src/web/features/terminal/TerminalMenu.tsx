@@ -1,0 +1,104 @@
+/** What a terminal can do besides running lines: a small menu behind one button. */
+
+import { useRef, useState, type JSX, type RefObject } from 'react';
+import { MAIN_TERMINAL, screenOf } from '#web/store/terminal/terminal-tabs.ts';
+import { MenuList } from '#web/shared/menu/MenuList.tsx';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { FileInput } from '#web/shared/components/FileInput.tsx';
+import { saveFile } from '#web/shared/save-file.ts';
+
+interface Entry {
+  readonly text: string;
+  /** The key that does the same. */
+  readonly key?: string;
+  /** Of an entry that is on or off. */
+  readonly checked?: boolean;
+  readonly disabled?: boolean;
+  readonly act: () => void;
+}
+
+/** What the menu offers for the terminal that is seen. @param chooseFile asks for a scenario file */
+function useEntries(chooseFile: () => void): readonly Entry[] {
+  const words = useWords().terminal;
+  const { clearTerminal, closeTerminal, splitTerminals, transcript } = useActions();
+  const { tabs, active, split } = useView((state) => state.terminals);
+  const { blocks } = useView((state) => screenOf(state.terminals, active));
+  const empty = blocks.length === 0;
+  const several: Entry = { text: words.split, checked: split, act: () => splitTerminals(!split) };
+  const at = tabs.findIndex((tab) => tab.name === active) + 1;
+  return [
+    ...(tabs.length > 1 ? [several] : []),
+    { text: words.load, act: chooseFile },
+    { text: words.save, disabled: empty, act: () => saveFile('terminal.txt', `${transcript(active)}\n`) },
+    { text: words.clear, key: 'Ctrl-L', disabled: empty, act: () => clearTerminal(active) },
+    ...(active === MAIN_TERMINAL ? [] : [{ text: words.close(at), act: () => closeTerminal(active) }]),
+  ];
+}
+
+function Entries({
+  entries,
+  menu,
+  onClose,
+}: {
+  readonly entries: readonly Entry[];
+  readonly menu: RefObject<HTMLElement | null>;
+  readonly onClose: (back: boolean) => void;
+}): JSX.Element {
+  const words = useWords();
+  return (
+    <MenuList className="terminal-menu" label={words.terminal.more} menu={menu} onClose={onClose}>
+      {entries.map(({ text, key, checked, disabled = false, act }) => (
+        <button
+          key={text}
+          type="button"
+          role={checked === undefined ? 'menuitem' : 'menuitemcheckbox'}
+          aria-checked={checked}
+          aria-disabled={disabled}
+          tabIndex={-1}
+          className="menu-entry"
+          onClick={() => {
+            if (disabled) return;
+            onClose(true);
+            act();
+          }}
+        >
+          <span>{text}</span>
+          {checked === true && <span aria-hidden>✓</span>}
+          {key !== undefined && <kbd aria-hidden>{key}</kbd>}
+        </button>
+      ))}
+    </MenuList>
+  );
+}
+
+export function TerminalMenu(): JSX.Element {
+  const words = useWords();
+  const input = useRef<HTMLInputElement>(null);
+  const menu = useRef<HTMLDivElement>(null);
+  const button = useRef<HTMLButtonElement>(null);
+  const [open, setOpen] = useState(false);
+  const entries = useEntries(() => input.current?.click());
+  const [close] = useState(() => (back: boolean) => {
+    setOpen(false);
+    if (back) button.current?.focus();
+  });
+  return (
+    <div className="terminal-more" ref={menu}>
+      <button
+        ref={button}
+        type="button"
+        className="icon-button"
+        aria-label={words.terminal.more}
+        aria-haspopup="menu"
+        aria-expanded={open}
+        onClick={() => {
+          setOpen(!open);
+        }}
+      >
+        …
+      </button>
+      {open && <Entries entries={entries} menu={menu} onClose={close} />}
+      <FileInput input={input} label={words.terminal.load} />
+    </div>
+  );
+}

@@ -1,0 +1,69 @@
+/** The bookmarks of the run: the way to each, its name, and how to be rid of it. */
+
+import type { JSX } from 'react';
+import type { BookmarkView } from '#protocol/conductor.ts';
+import { instantText } from '#web/i18n/measure.ts';
+import { NameField } from '#web/features/timeline/NameField.tsx';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+
+function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Element {
+  const words = useWords();
+  const { seek, renameBookmark, deleteBookmark, show } = useActions();
+  return (
+    <li className="branch">
+      <div>
+        <strong>{bookmark.name}</strong>{' '}
+        <span className="quiet">
+          {instantText(bookmark.at)} s{!bookmark.here && ` · ${words.controls.bookmark.elsewhere}`}
+        </span>
+      </div>
+      <div className="branch-actions">
+        <NameField
+          label={words.controls.bookmark.rename}
+          name={bookmark.name}
+          onName={(name) => {
+            if (name !== '') renameBookmark(bookmark.id, name);
+          }}
+        />
+        {bookmark.here && (
+          <button
+            type="button"
+            className="button"
+            onClick={() => {
+              show(undefined);
+              seek(bookmark.at);
+            }}
+          >
+            {words.controls.bookmark.go(bookmark.name)}
+          </button>
+        )}
+        <button
+          type="button"
+          className="text-button"
+          aria-label={words.controls.bookmark.remove(bookmark.name)}
+          onClick={() => {
+            deleteBookmark(bookmark.id);
+          }}
+        >
+          {words.branches.delete}
+        </button>
+      </div>
+    </li>
+  );
+}
+
+export function BookmarkList(): JSX.Element {
+  const words = useWords();
+  const bookmarks = useView((state) => state.bookmarks);
+  return (
+    <>
+      <h3>{words.controls.bookmark.title}</h3>
+      {bookmarks.length === 0 && <p className="quiet">{words.controls.bookmark.empty}</p>}
+      <ul className="branch-list" aria-label={words.controls.bookmark.title}>
+        {bookmarks.map((bookmark) => (
+          <BookmarkRow key={bookmark.id} bookmark={bookmark} />
+        ))}
+      </ul>
+    </>
+  );
+}

@@ -1,0 +1,41 @@
+import { useState, type JSX } from 'react';
+import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
+import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
+
+/** The line that the last click stood for, and what it said if it failed. */
+export function LastCommand(): JSX.Element | undefined {
+  const words = useWords();
+  const last = useView((state) => state.lastCommand);
+  const { copy } = useActions();
+  const [copied, setCopied] = useState('');
+  if (last === undefined) return undefined;
+  return (
+    <p className="last-command" title={words.actions.lastCommand}>
+      <span className="prompt" aria-hidden>
+        ${' '}
+      </span>
+      {/* It scrolls where it is longer than its place, so the keyboard must reach it. */}
+      <code tabIndex={0}>
+        <CommandLine line={last.line} />
+      </code>
+      <button
+        type="button"
+        className="link-button"
+        aria-label={words.controls.copyLine}
+        onClick={() => {
+          void copy(last.line).then((done) => {
+            setCopied(done ? last.line : '');
+          });
+        }}
+      >
+        <CopyIcon done={copied === last.line} />
+      </button>
+      {last.error !== undefined && (
+        <span className="last-error" role="alert">
+          {last.error}
+        </span>
+      )}
+    </p>
+  );
+}

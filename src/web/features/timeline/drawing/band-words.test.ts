@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+
+import { bandWords, type LinePoints } from '#web/features/timeline/drawing/band-words.ts';
+import { tapeScene } from '#web/features/timeline/drawing/tape-scene.ts';
+import { english } from '#web/i18n/en/messages.ts';
+
+const SECOND = 1_000_000;
+const TOP = 18;
+const scene = tapeScene([{ type: 'term', term: 1, from: 0, leader: undefined, leaderFrom: undefined }], 5 * SECOND, 720);
+const [band] = scene.bands;
+
+const place = (...lines: readonly LinePoints[]): readonly [number, number] => {
+  if (band === undefined) throw new Error('no band');
+  const { x, y, text } = bandWords(band, scene, english, lines, TOP);
+  expect(text).toBe('term 1');
+  return [x, y];
+};
+
+describe('the words of a band', () => {
+  it('stand at its upper left where nothing is drawn over it, or only along its edges', () => {
+    expect(place()).toEqual([8, 15]);
+    expect(
+      place(
+        [
+          [0, 19],
+          [600, 19],
+        ],
+        [
+          [0, 51],
+          [600, 51],
+        ],
+      ),
+    ).toEqual([8, 15]);
+  });
+
+  it('make room for a line: below it, or beside it', () => {
+    expect(
+      place([
+        [0, 28],
+        [600, 19],
+      ]),
+    ).toEqual([8, 27]);
+    const [x, y] = place([
+      [0, 51],
+      [30, 51],
+      [30, 19],
+      [600, 19],
+    ]);
+    expect(x).toBeGreaterThan(30);
+    expect(y).toBe(15);
+  });
+
+  it('stand as ever where lines leave no room at all', () => {
+    expect(
+      place([
+        [0, 34],
+        [700, 34],
+      ]),
+    ).toEqual([8, 15]);
+  });
+});

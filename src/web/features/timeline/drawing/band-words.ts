@@ -1,0 +1,77 @@
+/**
+ * Where the words of a band of the tape stand: no mark passes through them, and no line that is drawn over the tape if
+ * there is room beside it.
+ */
+
+import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { TapeBand, TapeScene } from '#web/features/timeline/drawing/tape-scene.ts';
+
+/** A line over the tape, px. */
+export type LinePoints = readonly (readonly [x: number, y: number])[];
+
+/** From the left end of the band and from its top, px. */
+interface BandWords {
+  readonly x: number;
+  readonly y: number;
+  readonly text: string;
+}
+
+/** Width of a character, room before the words, and how far they are moved at a time to get out of a line's way, px. */
+const [CHARACTER, BEFORE, STEP] = [7.4, 8, 10];
+/**
+ * Where words stand in the height of a band, the usual place first; and what they and the edge of a line take above and
+ * below, px.
+ */
+const ROWS = [15, 27] as const;
+const [ABOVE, BELOW] = [12, 5];
+/** A command is a small mark at the lower edge: its top, and half its width, px. */
+const COMMAND = { top: 21, half: 5 } as const;
+
+function bandText({ term, leader, leaderEnd }: TapeBand, width: number, words: Catalogue): string {
+  const led = leaderEnd === undefined ? words.transport.leads : words.transport.led;
+  const whole = leader === undefined ? words.transport.term(term) : led(term, leader);
+  if (width > whole.length * CHARACTER + 12) return whole;
+  const short = words.transport.term(term);
+  return width > short.length * CHARACTER + 10 ? short : width > 16 ? String(term) : '';
+}
+
+/** Whether a line passes through a rectangle: what it has between the rectangle's sides is compared with its height. */
+function passes(line: LinePoints, [left, right]: readonly [number, number], [top, bottom]: readonly [number, number]): boolean {
+  return line.some(([x, y], at) => {
+    const [nextX, nextY] = line[at + 1] ?? [x, y];
+    if (nextX < left || x > right) return false;
+    const heightAt = (place: number): number => (nextX === x ? y : y + ((nextY - y) * (place - x)) / (nextX - x));
+    const ends = nextX === x ? [y, nextY] : [heightAt(Math.max(left, x)), heightAt(Math.min(right, nextX))];
+    return Math.min(...ends) < bottom && Math.max(...ends) > top;
+  });
+}
+
+/**
+ * The words of a band stand where most of them have room: no mark passes through them, and they are right of what is
+ * forgotten. One that is all forgotten keeps them, as pale as itself.
+ * @param lines lines over the tape; @param top of the bands
+ */
+export function bandWords(
+  band: TapeBand,
+  { marks, commands, since }: TapeScene,
+  words: Catalogue,
+  lines: readonly LinePoints[],
+  top: number,
+): BandWords {
+  const from = since !== undefined && since > band.x && since < band.x + band.width ? since - band.x : 0;
+  const cuts = marks.flatMap(({ x, minor }) => (minor || x - band.x <= from || x >= band.x + band.width ? [] : [x - band.x]));
+  const ends = [...cuts, band.width];
+  const places = [from, ...cuts].map((x, at) => ({ x, end: ends[at] ?? x, text: bandText(band, (ends[at] ?? x) - x, words) }));
+  const { x, end, text } = places.reduce((best, place) => (place.text.length > best.text.length ? place : best));
+  const usual = { x: x + BEFORE, y: ROWS[0], text };
+  const width = text.length * CHARACTER;
+  const isFree = (left: number, y: number): boolean => {
+    const sides = [band.x + left, band.x + left + width] as const;
+    const isOverCommand = y > COMMAND.top && commands.some((one) => one.x > sides[0] - COMMAND.half && one.x < sides[1] + COMMAND.half);
+    return !isOverCommand && lines.every((line) => !passes(line, sides, [top + y - ABOVE, top + y + BELOW]));
+  };
+  if (lines.length === 0) return usual;
+  for (let left = usual.x; left === usual.x || left + width < end; left += STEP)
+    for (const y of ROWS) if (isFree(left, y)) return { x: left, y, text };
+  return usual;
+}

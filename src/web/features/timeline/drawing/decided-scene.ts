@@ -1,0 +1,41 @@
+/**
+ * How likely an outcome was from each instant, as lines over the tape: none at its lower edge, every replay at its
+ * upper one.
+ */
+
+import { curveLinear, line, scaleLinear } from 'd3';
+import type { DecidedAnswer, DecidedLine } from '#protocol/why/decided.ts';
+import { round } from '#web/shared/drawing/point.ts';
+import type { LinePoints } from '#web/features/timeline/drawing/band-words.ts';
+import { TAPE_EDGE, tapeDomain } from '#web/features/timeline/drawing/tape-scene.ts';
+
+type Decided = Extract<DecidedAnswer, { readonly type: 'decided' }>;
+
+export interface DecidedScene {
+  readonly lines: readonly { readonly line: DecidedLine; readonly path: string; readonly points: LinePoints }[];
+  /** Where it was decided: the upper end of each steep place. */
+  readonly steps: readonly { readonly at: number; readonly x: number; readonly y: number }[];
+}
+
+/** @param rows top and bottom of the bands of the tape, px */
+export function decidedScene(
+  { curves, steps }: Decided,
+  { head, now, width }: { readonly head: number; readonly now: number; readonly width: number },
+  rows: readonly [top: number, bottom: number],
+): DecidedScene {
+  const x = scaleLinear([...tapeDomain(head, now)], [0, Math.max(1, width - TAPE_EDGE)]).clamp(true);
+  const y = scaleLinear([0, 1], [rows[1], rows[0]]);
+  const [from, to] = x.domain() as [number, number]; // a domain of two
+  const drawn = line<Decided['curves'][number]['points'][number]>(
+    (point) => round(x(point.at)),
+    (point) => round(y(point.yes / point.of)),
+  ).curve(curveLinear);
+  return {
+    lines: curves.map(({ line: name, points }) => {
+      // Of what is out of sight only the nearest point on each side.
+      const seen = points.filter((_, i) => (points[i + 1]?.at ?? Infinity) >= from && (points[i - 1]?.at ?? -Infinity) <= to);
+      return { line: name, path: drawn(seen) ?? '', points: seen.map(({ at, yes, of }) => [x(at), y(yes / of)] as const) };
+    }),
+    steps: steps.filter(({ at }) => at >= from && at <= to).map((step) => ({ at: step.at, x: round(x(step.at)), y: round(y(step.to)) })),
+  };
+}

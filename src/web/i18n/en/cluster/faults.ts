@@ -1,0 +1,133 @@
+/** Sentences about faults, in English. */
+
+import type { FeedFact } from '#protocol/feed.ts';
+import type { FactSentence } from '#web/i18n/fact-sentence.ts';
+import { RULE } from '#web/i18n/fact-sentence.ts';
+import { faultSettings, type FaultSetting } from '#web/i18n/fault-setting.ts';
+
+export type FaultFact = Extract<
+  FeedFact,
+  {
+    readonly type:
+      | 'crash-armed'
+      | 'crash-point'
+      | 'disk-changed'
+      | 'clock-changed'
+      | 'timer-set'
+      | 'client-changed'
+      | 'retried'
+      | 'crashed'
+      | 'link-changed';
+  }
+>;
+
+/** What a crash point is, for the points that a learner meets first. */
+const POINTS: Readonly<Record<string, string>> = {
+  raftBeforeSave: 'just before it writes entries to its log',
+  walBeforeSync: 'after writing its log but before flushing it',
+  walAfterSync: 'just after flushing its log',
+  raftAfterSave: 'after saving entries but before telling anyone',
+  raftBeforeLeaderSend: 'just before it sends entries to its followers',
+  raftBeforeFollowerSend: 'just before it answers its leader',
+  playBeforeApply: 'just before it applies committed entries',
+  playAfterApply: 'after applying entries but before answering anyone',
+};
+
+const point = (name: string): string => (POINTS[name] === undefined ? `at ${name}` : `${POINTS[name]} (${name})`);
+
+function diskPhrase({ name, value, text }: FaultSetting): string {
+  const spiky = value.startsWith('spiky:') ? ', sometimes far longer,' : '';
+  switch (name) {
+    case 'walLatency':
+      return `needs ${text}${spiky} to flush its log`;
+    case 'backendLatency':
+      return `needs ${text}${spiky} to commit its backend`;
+    case 'full':
+      return value === 'true' ? 'is full' : 'has space again';
+    case 'failFsync':
+      return value === 'true' ? 'fails every flush' : 'flushes again';
+    case 'tear':
+      return value === 'false' ? 'will not tear a write' : `will keep ${value} bytes of an unflushed write when the power goes`;
+    case 'corrupt':
+      return 'has a flipped bit: the checksum will show it at the next start';
+    case 'corruptFile':
+      return `the bit is in ${value === 'snap' ? 'the newest snapshot, if there is one' : value === 'wal' ? 'the newest segment of the log' : value}`;
+    default:
+      return `${name} ${text}`;
+  }
+}
+
+const clockPhrase = ({ name, value, text }: FaultSetting): string =>
+  name === 'rate'
+    ? value === '1'
+      ? 'runs at normal speed again'
+      : `runs at ${value}× speed`
+    : `jumps ${value.startsWith('-') ? 'back' : 'ahead'} by ${text}`;
+
+function linkPhrase({ name, value, text }: FaultSetting): string {
+  switch (name) {
+    case 'cut':
+      return value === 'true' ? 'is cut' : 'is connected again';
+    case 'latency':
+      return `takes ${text}${value.startsWith('spiky:') ? ', sometimes far longer' : ''}`;
+    case 'loss':
+      return `loses ${text} of its messages`;
+    case 'duplicate':
+      return `duplicates ${text}`;
+    case 'reorder':
+      return `reorders ${text}`;
+    case 'bandwidth':
+      return value === '0' ? 'has no bandwidth limit' : `carries ${value} bytes a second`;
+    default:
+      return `${name} ${text}`;
+  }
+}
+
+const phrases = (setting: string, say: (each: FaultSetting) => string): string => faultSettings(setting).map(say).join('; ');
+
+const RECOVERY =
+  'it will not start on this disk again. To get it back: etcdctl member remove it, play wipe its disk, etcdctl member add it, play start it';
+
+/** The words that etcd has for a log whose checksums do not hold. */
+const isCorrupt = (reason: string): boolean => reason.startsWith('walpb: crc mismatch');
+
+export function englishFault(fact: FaultFact, actor: string): FactSentence {
+  switch (fact.type) {
+    case 'crash-armed':
+      return {
+        actor,
+        text:
+          fact.point === ''
+            ? 'will no longer be killed at a crash point'
+            : `will be killed ${point(fact.point)}${fact.powerLoss ? ', and lose power' : ''}`,
+      };
+    case 'crash-point':
+      return {
+        actor,
+        text: `was killed ${point(fact.point)}: ${fact.powerLoss ? 'it lost power too, and what was not flushed is gone' : 'everything that it had sent and written before that still counts'}`,
+        rule: RULE.persistence,
+      };
+    case 'crashed':
+      return { actor, text: `crashed: ${fact.reason}${isCorrupt(fact.reason) ? `. Its stored data is corrupt, so ${RECOVERY}` : ''}` };
+    case 'disk-changed':
+      return { actor: `${actor}’s disk`, text: phrases(fact.setting, diskPhrase) };
+    case 'clock-changed':
+      return { actor: `${actor}’s clock`, text: phrases(fact.setting, clockPhrase) };
+    case 'timer-set':
+      return { actor, text: `restarted its election timer: it fires after ${fact.ticks} ticks`, rule: RULE.election };
+    case 'client-changed':
+      return {
+        actor: fact.client,
+        text: fact.blind ? 'will retry everything that gets no answer' : 'will not retry what may already have been done',
+        rule: RULE.clients,
+      };
+    case 'retried':
+      return {
+        actor: fact.client,
+        text: `sent its request to ${fact.endpoint} again: it does not know whether it was done`,
+        rule: RULE.clients,
+      };
+    case 'link-changed':
+      return { actor: `the link from ${fact.from} to ${fact.to}`, text: phrases(fact.setting, linkPhrase) };
+  }
+}

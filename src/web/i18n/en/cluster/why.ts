@@ -1,0 +1,491 @@
+/** Questions and reasons in English sentences, and the words of the panels that show them. */
+
+import type { MessageView } from '#protocol/frame.ts';
+import type { BallotReason, MissingReason, SilenceReason, WhyFact, WhyQuestion } from '#protocol/why/why.ts';
+import { englishFact, englishList } from '#web/i18n/en/cluster/facts.ts';
+import { RULE } from '#web/i18n/fact-sentence.ts';
+import { durationText } from '#web/i18n/measure.ts';
+
+/** A reason, and where its rule is written. */
+export interface WhySentence {
+  readonly text: string;
+  /** A command line that belongs to it. */
+  readonly code?: string;
+  readonly rule?: string | undefined;
+}
+
+type Kind = MessageView['kind'];
+
+const KINDS: Readonly<Record<Kind, string>> = {
+  append: 'append',
+  'append-ack': 'acknowledgement',
+  'append-nack': 'refusal of an append',
+  heartbeat: 'heartbeat',
+  'heartbeat-ack': 'answer to a heartbeat',
+  vote: 'vote request',
+  'vote-grant': 'vote',
+  'vote-refusal': 'refusal of a vote',
+  'pre-vote': 'pre-vote request',
+  'pre-vote-grant': 'pre-vote',
+  'pre-vote-refusal': 'refusal of a pre-vote',
+  snapshot: 'snapshot',
+  'timeout-now': 'order to campaign now',
+  forward: 'forwarded proposal',
+  'read-index': 'read-index request',
+  'read-index-answer': 'read-index answer',
+  call: 'request',
+  reply: 'answer',
+  'watch-event': 'watch event',
+};
+
+const DOWN = { dead: 'is down', crashed: 'has crashed', frozen: 'is frozen' } as const;
+
+/** Why `to` hears nothing of a member. */
+function silent(member: string, to: string, reason: SilenceReason): string {
+  switch (reason) {
+    case 'dead':
+    case 'crashed':
+    case 'frozen':
+      return `${member} ${DOWN[reason]}`;
+    case 'cut':
+      return `The link from ${member} to ${to} is cut`;
+    case 'lost':
+      return `The last message from ${member} to ${to} was lost`;
+    case 'missed':
+      return `${to} was down when ${member} last sent it a message`;
+    case 'not-leading':
+      return `${member} is no longer the leader`;
+    case 'unknown':
+      return `${to} has not heard from ${member}`;
+  }
+}
+
+const NO_BALLOT: Readonly<Record<BallotReason, string>> = {
+  dead: 'it is down',
+  crashed: 'it has crashed',
+  frozen: 'it is frozen',
+  cut: 'the link between them is cut',
+  lost: 'a message between them was lost',
+  missed: 'it was down when the request arrived',
+  'not-asked': 'it has not been asked yet',
+  unknown: 'it has not decided yet',
+  'on-the-way': 'the request is on its way',
+};
+
+const MISSING: Readonly<Record<MissingReason, string>> = {
+  dead: 'it is down',
+  crashed: 'it has crashed',
+  frozen: 'it is frozen',
+  cut: 'the link to the leader is cut',
+  'on-the-way': 'a message is on its way',
+  saving: 'its disk is still writing, and it answers only after the flush',
+  snapshot: 'it needs a snapshot first',
+  behind: 'the leader has not replicated that far to it yet',
+  unanswered: 'the leader has sent it and is waiting for the answer',
+  lost: 'the last message about it was lost, and another will follow',
+  missed: 'it was down when the leader last sent it a message, and another will follow',
+};
+
+const of = (n: number, word: string, many = `${word}s`): string => (n === 1 ? `1 ${word}` : `${n} ${many}`);
+/** The word with its article, at the beginning of a sentence. */
+const a = (what: string): string => `${/^[aeiou]/.test(what) ? 'An' : 'A'} ${what}`;
+const client = (name: string): string => (name === 'you' ? 'your client' : name);
+const Client = (name: string): string => (name === 'you' ? 'Your client' : name);
+const has = (names: readonly string[]): string => (names.length === 1 ? 'has' : 'have');
+const are = (names: readonly string[]): string => (names.length === 1 ? 'is' : 'are');
+
+function question(asked: WhyQuestion): string {
+  switch (asked.type) {
+    case 'no-leader':
+      return 'Why is there no leader?';
+    case 'leads':
+      return `Why does ${asked.leader} lead term ${asked.term}?`;
+    case 'booting':
+      return 'Why is there no leader yet?';
+    case 'member':
+      return memberQuestion(asked);
+    case 'entry':
+      return entryQuestion(asked);
+    case 'request':
+      return {
+        waiting: `Why is “${asked.label}” hanging?`,
+        done: `Why did “${asked.label}” succeed?`,
+        failed: `Why did “${asked.label}” fail?`,
+        'given-up': `Why did “${asked.label}” get no answer in time?`,
+        streams: `Why is “${asked.label}” still open?`,
+        closed: `Why did “${asked.label}” end?`,
+      }[asked.state];
+    case 'message':
+      return {
+        travels: `Why is this ${KINDS[asked.kind]} on its way from ${asked.from} to ${asked.to}?`,
+        arrived: `Why did ${asked.from} send ${asked.to} this ${KINDS[asked.kind]}?`,
+        lost: `Why was the ${KINDS[asked.kind]} from ${asked.from} to ${asked.to} lost?`,
+      }[asked.state];
+    case 'event':
+      return eventQuestion(asked);
+    case 'link':
+      return {
+        cut: `Why does nothing get from ${asked.from} to ${asked.to}?`,
+        changed: `What was changed on the link from ${asked.from} to ${asked.to}?`,
+        whole: `The link from ${asked.from} to ${asked.to} works normally`,
+      }[asked.state];
+    case 'client':
+      return `What is ${client(asked.client)} waiting for?`;
+    case 'key':
+      return `Why does ${asked.key} have this value?`;
+    case 'lease':
+      return `How long will lease ${asked.lease} last?`;
+    case 'watch':
+      return asked.state === 'open' ? `What does the watch on ${asked.label} see?` : `Why did the watch on ${asked.label} end?`;
+    case 'term':
+      return `Why did term ${asked.term} begin?`;
+    case 'forgotten':
+      return 'This is no longer in memory';
+  }
+}
+
+function memberQuestion({ member, state, term, lead }: Extract<WhyQuestion, { readonly type: 'member' }>): string {
+  switch (state) {
+    case 'leader':
+      return `Why does ${member} lead term ${term}?`;
+    case 'stale-leader':
+      return `Why does ${member} lead without a quorum?`;
+    case 'candidate':
+      return `Why is ${member} a candidate in term ${term}?`;
+    case 'pre-candidate':
+      return `Why is ${member} asking whether it could win?`;
+    case 'leaderless':
+      return `Why does ${member} not know of a leader?`;
+    case 'behind':
+      return `Why is ${member} behind?`;
+    case 'follower':
+      return lead === undefined ? `Why is ${member} a follower?` : `Why does ${member} follow ${lead}?`;
+    case 'dead':
+      return `Why is ${member} down?`;
+    case 'crashed':
+      return `Why did ${member} crash?`;
+    case 'frozen':
+      return `Why is ${member} frozen?`;
+  }
+}
+
+function entryQuestion({ member, index, state }: Extract<WhyQuestion, { readonly type: 'entry' }>): string {
+  switch (state) {
+    case 'committed':
+      return `Why is entry ${index} on ${member} committed?`;
+    case 'uncommitted':
+      return `Why is entry ${index} on ${member} not committed?`;
+    case 'not-known-committed':
+      return `Why does ${member} not know that entry ${index} is committed?`;
+    case 'gone':
+      return `Why did entry ${index} disappear from ${member}?`;
+  }
+}
+
+function eventQuestion({ item }: Extract<WhyQuestion, { readonly type: 'event' }>): string {
+  const who = item.member ?? '';
+  const { fact } = item;
+  switch (fact.type) {
+    case 'election-timeout':
+      return `Why did ${who}’s election timer fire?`;
+    case 'became-pre-candidate':
+      return `Why is ${who} asking whether it could win?`;
+    case 'became-candidate':
+      return `Why did ${who} become a candidate in term ${item.term ?? '?'}?`;
+    case 'became-leader':
+      return `Why did ${who} win term ${item.term ?? '?'}?`;
+    case 'became-follower':
+      return fact.lead === undefined ? `Why did ${who} become a follower?` : `Why does ${who} follow ${fact.lead}?`;
+    case 'stepped-down':
+      return `Why did ${who} step down?`;
+    case 'vote-granted':
+      return fact.pre ? `Why would ${who} vote for ${fact.to}?` : `Why did ${who} vote for ${fact.to}?`;
+    case 'vote-refused':
+      return fact.pre ? `Why would ${who} not vote for ${fact.to}?` : `Why did ${who} refuse to vote for ${fact.to}?`;
+    case 'append-refused':
+      return `Why did ${fact.from} refuse an append?`;
+    case 'truncated':
+      return `Why did ${who} remove entries from ${fact.from} on?`;
+    case 'committed':
+      return `Why was ${who} able to commit entry ${fact.index}?`;
+    case 'snapshot-sent':
+      return `Why does ${fact.to} get a snapshot?`;
+    case 'watch-cancelled':
+      return 'Why did this watch end?';
+    case 'message-lost':
+      return `Why was this message from ${fact.from} to ${fact.to} lost?`;
+    case 'crashed':
+      return `Why did ${who} crash?`;
+    default: {
+      const { actor, text } = englishFact(item);
+      return `Why: ${actor} ${text}`;
+    }
+  }
+}
+
+function reason(fact: WhyFact): WhySentence {
+  switch (fact.type) {
+    case 'happened': {
+      if (fact.item.fact.type === 'command') return { text: 'You gave the command', code: fact.item.fact.line };
+      const { actor, text, rule } = englishFact(fact.item);
+      return { text: `${actor} ${text}`, rule };
+    }
+    case 'message': {
+      const what = `${KINDS[fact.kind]} from ${fact.from} to ${fact.to}`;
+      if (fact.state === 'travels') return { text: `${a(what)} is on its way.` };
+      const took = fact.micros === undefined ? '' : ` after ${durationText(fact.micros)}`;
+      return { text: fact.state === 'arrived' ? `${a(what)} arrived${took}.` : `The ${what} was lost${took}.` };
+    }
+    case 'timed-out':
+      return {
+        text: `${fact.member} did not hear from a leader for ${of(fact.ticks, 'tick')}, about ${durationText(fact.micros)} by its clock: that is its election timeout, drawn at random${fact.skipped ? '; etcd shortens the first wait after a start' : ''}.`,
+        rule: RULE.election,
+      };
+    case 'asked-to-campaign':
+      return fact.by === 'visitor'
+        ? { text: `You told ${fact.member} to time out now.` }
+        : { text: `The leader handed over to ${fact.member} and told it to campaign at once.`, rule: RULE.transfer };
+    case 'last-heard':
+      return { text: `${fact.member} last heard from ${fact.leader} ${durationText(fact.before)} earlier.` };
+    case 'never-heard':
+      return { text: `${fact.member} had not heard of any leader since it started.` };
+    case 'silent':
+      return { text: `${silent(fact.member, fact.to, fact.reason)}.` };
+    case 'pre-vote-won':
+      return { text: `${fact.granted} of ${fact.voters} would vote for ${fact.member}, so it raised its term.`, rule: RULE.preVote };
+    case 'ballot':
+      return {
+        text: fact.pre
+          ? `${fact.voter} ${fact.granted ? 'would' : 'would not'} vote for ${fact.candidate}.`
+          : `${fact.voter} ${fact.granted ? 'voted' : 'did not vote'} for ${fact.voter === fact.candidate ? 'itself' : fact.candidate}.`,
+        rule: fact.pre ? RULE.preVote : RULE.election,
+      };
+    case 'no-ballot':
+      return { text: `${fact.voter} has not answered ${fact.candidate}: ${NO_BALLOT[fact.reason]}.` };
+    case 'majority':
+      return { text: `${fact.have} of ${fact.of} voted for it; a majority is ${fact.needed}.`, rule: RULE.election };
+    case 'voted-for':
+      return {
+        text: `${fact.voter} had voted for ${fact.voter === fact.votedFor ? 'itself' : fact.votedFor} in term ${fact.term}, and has only one vote per term.`,
+        rule: RULE.election,
+      };
+    case 'compared-logs':
+      return {
+        text: `${fact.voter}’s log ends with entry ${fact.own.index} of term ${fact.own.term}, ${fact.candidate}’s with entry ${fact.theirs.index} of term ${fact.theirs.term}: ${fact.behind ? 'the voter’s is more up to date' : 'the candidate’s is at least as up to date'}.`,
+        rule: RULE.upToDate,
+      };
+    case 'in-lease':
+      return {
+        text:
+          fact.voter === fact.leader
+            ? `${fact.voter} leads, and had heard from a majority less than an election timeout earlier.`
+            : `${fact.voter} had heard from ${fact.leader ?? 'a leader'} ${fact.micros === undefined ? '' : `${durationText(fact.micros)} earlier, `}less than an election timeout${fact.micros === undefined ? ' earlier by its clock' : ''}: it does not disturb a live leader.`,
+        rule: RULE.checkQuorum,
+      };
+    case 'older-term':
+      return { text: `${fact.from} asked from a term older than ${fact.own}.`, rule: RULE.terms };
+    case 'newer-term':
+      return {
+        text: `${fact.kind === undefined ? 'A message' : a(KINDS[fact.kind])} from ${fact.from} carried term ${fact.term}; its own was ${fact.own}. A member that sees a newer term adopts it.`,
+        rule: RULE.terms,
+      };
+    case 'quorum-check':
+      return {
+        text: `In a whole election timeout it heard from ${fact.active.length === 0 ? 'no other voter' : `no voter but ${englishList(fact.active)}`}. Counting itself, that is ${fact.active.length + 1} of ${fact.of}; a majority is ${fact.needed}.`,
+        rule: RULE.checkQuorum,
+      };
+    case 'will-step-down':
+      return {
+        text: `If nothing changes, ${fact.member} will step down at a quorum check in ${durationText(fact.micros)}.`,
+        rule: RULE.checkQuorum,
+      };
+    case 'claims':
+      return {
+        text: `${fact.member} leads term ${fact.term}, but is in touch with ${fact.hears.length === 0 ? 'no other voter' : `no voter but ${englishList(fact.hears)}`}.`,
+      };
+    case 'follows':
+      return { text: `${fact.member} heard from ${fact.leader} as the leader of term ${fact.term}.`, rule: RULE.election };
+    case 'holders':
+      return {
+        text: `${fact.holders.length === 0 ? `The leader knows of nobody who has entry ${fact.index} on disk` : `As far as the leader knows, ${englishList(fact.holders)} ${has(fact.holders)} entry ${fact.index} on disk`}: ${fact.holders.length} of ${fact.of}; a majority is ${fact.needed}.`,
+        rule: RULE.replication,
+      };
+    case 'missing-ack':
+      return { text: `${fact.voter} has not acknowledged it: ${MISSING[fact.reason]}.` };
+    case 'own-term-rule':
+      return {
+        text: `A majority holds it, but it is from term ${fact.entryTerm}: a leader of term ${fact.leaderTerm} counts replicas only for entries of its own term; older ones are committed along with those.`,
+        rule: RULE.ownTerm,
+      };
+    case 'covered-by-own-term':
+      return {
+        text: `It was committed together with entry ${fact.index}, which is from the leader’s own term ${fact.term}.`,
+        rule: RULE.ownTerm,
+      };
+    case 'other-leader':
+    case 'leads-elsewhere':
+      return { text: `${fact.leader} leads term ${fact.term}.`, rule: RULE.terms };
+    case 'will-be-replaced':
+      return {
+        text: `${fact.leader} ${fact.theirTerm === undefined ? `has no entry ${fact.index}` : `has an entry of term ${fact.theirTerm} at ${fact.index}`}: once they are in touch, its log wins and this entry is replaced.`,
+        rule: RULE.replication,
+      };
+    case 'not-told':
+      return {
+        text: `${fact.leader} has committed up to ${fact.commit}; ${fact.member} will learn that from the next message that reaches it.`,
+        rule: RULE.replication,
+      };
+    case 'not-applied':
+      return { text: `${fact.member} has applied up to ${fact.applied} so far.` };
+    case 'log-mismatch':
+      return {
+        text:
+          fact.ownTerm === 0
+            ? `${fact.follower} has no entry ${fact.index}, and ${fact.leader} tried to append after it.`
+            : `${fact.follower} has an entry of term ${fact.ownTerm} at ${fact.index}, ${fact.leader} has one of term ${fact.leaderTerm}: the logs must agree before it appends.`,
+        rule: RULE.replication,
+      };
+    case 'backs-up':
+      return { text: `${fact.leader} goes back to ${fact.to} and tries again from there.`, rule: RULE.replication };
+    case 'conflict':
+      return {
+        text: `At ${fact.index} ${fact.member} had an entry of term ${fact.ownTerm}, the leader has one of term ${fact.newTerm}: the leader’s log wins.`,
+        rule: RULE.replication,
+      };
+    case 'never-committed':
+      return { text: `The entries from ${fact.index} on were never committed, so nobody was told that they succeeded.`, rule: RULE.commit };
+    case 'told-commit':
+      return { text: `${fact.leader} told ${fact.member} that everything up to ${fact.index} is committed.`, rule: RULE.replication };
+    case 'needs-snapshot':
+      return {
+        text: `${fact.member} needs the log from ${fact.next} on, and the leader’s log begins at ${fact.first}: what came before is in a snapshot.`,
+        rule: RULE.compaction,
+      };
+    case 'behind':
+      return {
+        text: `The leader’s log ends at ${fact.last}, and it knows that ${fact.member} has it up to ${fact.match}: ${of(fact.by, 'entry', 'entries')} behind.`,
+      };
+    case 'alive':
+      return {
+        text:
+          fact.down.length === 0
+            ? `All ${fact.of} voters are running; an election needs ${fact.needed} of them.`
+            : `${englishList(fact.down)} ${are(fact.down)} not running: ${fact.up.length} of ${fact.of} voters are left; an election needs ${fact.needed}.`,
+        rule: RULE.election,
+      };
+    case 'split':
+      return {
+        text: `The network is cut. The running voters are split into ${fact.sides.map((side) => (side.length === 0 ? 'nobody' : englishList(side))).join(' | ')}: no side has the ${fact.needed} needed for a majority.`,
+        rule: RULE.election,
+      };
+    case 'minority-side':
+      return {
+        text: `The network is cut, and ${fact.member} is on the smaller side: of ${fact.of} voters ${fact.side.length === 0 ? 'none is running' : `only ${englishList(fact.side)} ${are(fact.side)} running`} there; a majority is ${fact.needed}.`,
+        rule: RULE.election,
+      };
+    case 'split-vote':
+      return {
+        text: `${englishList(fact.candidates)} are asking for votes in the same term, ${fact.term}: the votes may split, and then another timeout decides.`,
+        rule: RULE.election,
+      };
+    case 'next-timeout':
+      return { text: `The next election timer to fire is ${fact.member}’s, in ${durationText(fact.micros)}.`, rule: RULE.election };
+    case 'blocked':
+      return { text: `The link from ${fact.from} to ${fact.to} is cut.` };
+    case 'link-setting':
+      return { text: `The link from ${fact.from} to ${fact.to} was set to ${fact.setting}.` };
+    case 'by-chance':
+      return { text: `The link from ${fact.from} to ${fact.to} loses messages at random.` };
+    case 'dropped-by-visitor':
+      return { text: 'You dropped it.' };
+    case 'inbox-full':
+      return { text: `${fact.member} is not reading, and its queue is full.` };
+    case 'endpoint-silent':
+      return { text: `It was sent to ${fact.member}, which ${DOWN[fact.reason]}.` };
+    case 'held-by-network':
+      return { text: `The link between ${client(fact.client)} and ${fact.member} is cut: what was sent waits there.` };
+    case 'waits-for-leader':
+      return { text: `${fact.member} does not know of a leader, so it has nowhere to send the request and holds it.`, rule: RULE.clients };
+    case 'not-serving': {
+      const why =
+        fact.waitsFor === 'leader'
+          ? 'it must first publish its name and address through the log, and does not know of a leader to send them to'
+          : 'the entry that publishes its name and address is not applied yet';
+      const waiting = fact.held === 0 ? '' : ` ${fact.held === 1 ? 'One request is' : `${fact.held} requests are`} waiting there.`;
+      return { text: `${fact.member} is up but does not serve clients yet: ${why}.${waiting}`, rule: RULE.publish };
+    }
+    case 'forwarded-to':
+      return {
+        text: `${fact.member} is not the leader and forwarded it to ${fact.leader}${fact.arrived ? '' : ', where it has not arrived'}.`,
+        rule: RULE.clients,
+      };
+    case 'waits-for-read-index':
+      return {
+        text:
+          fact.leader === undefined
+            ? `A linearizable read needs an index from a leader, and ${fact.member} does not know of one.`
+            : `A linearizable read waits until ${fact.leader} has heard from a majority that it still leads.`,
+        rule: RULE.readIndex,
+      };
+    case 'waits-to-apply':
+      return {
+        text: `It needs ${fact.member} to apply entry ${fact.index}; so far it has applied up to ${fact.applied}.`,
+        rule: RULE.readIndex,
+      };
+    case 'answer-on-the-way':
+      return { text: `${fact.member} has answered; the answer is on its way to ${client(fact.client)}.` };
+    case 'streams':
+      return { text: 'It is a stream: it stays open until somebody ends it.' };
+    case 'error':
+      return {
+        text: fact.effect === 'unknown' ? `“${fact.text}”: whether it took effect is not known, and it still might.` : `“${fact.text}”`,
+      };
+    case 'deadline':
+      return { text: `${Client(fact.client)} reached its timeout and gave up. Whether it took effect is not known.` };
+    case 'watch-from':
+      return {
+        text:
+          fact.revision > 0
+            ? `It was asked to start at revision ${fact.revision}.`
+            : `It watches ${fact.key} from the moment it was created.`,
+      };
+    case 'compacted':
+      return { text: `Everything below revision ${fact.revision} is compacted on ${fact.member}: the changes that it asked for are gone.` };
+    case 'closed-by-client':
+      return { text: `${Client(fact.client)} ended it.` };
+    case 'server-refused':
+      return { text: `etcd refused: “${fact.text}”` };
+    case 'crash':
+      return { text: `${fact.member} stopped with: ${fact.reason}` };
+    case 'restart-helps':
+      return { text: `Its disk is still there: once restarted, ${fact.member} reads it back and catches up.`, rule: RULE.persistence };
+    case 'key-state':
+      return fact.value === undefined
+        ? { text: `${fact.member} has no key ${fact.key} now.` }
+        : { text: `On ${fact.member} it is “${fact.value}”, written at revision ${fact.revision}, version ${fact.version}.` };
+    case 'lease-state':
+      return {
+        text: `It was granted for ${fact.ttlSeconds} s${fact.leftMicros === undefined ? '; only the leader counts it down' : `, with ${durationText(fact.leftMicros)} left`}. ${fact.keys.length === 0 ? 'No keys are attached to it.' : `When it ends, ${englishList(fact.keys)} will be deleted.`}`,
+      };
+    case 'lease-gone':
+      return { text: `${fact.member} has no such lease now: it was revoked, has expired, or is not granted yet.` };
+  }
+}
+
+export const englishWhy = {
+  question,
+  reason,
+  title: 'Why',
+  /** Over the causal chain. */
+  chain: 'How it came to this',
+  nothingSelected: 'Select anything to ask about it: a member, a message, an entry, or an event below.',
+  forgotten: 'It happened too long ago to be kept in memory. Go back on the timeline to see it again.',
+  noReasons: 'Nothing more is known about it.',
+  letGo: 'Deselect',
+  /** Before a reason that tells how something stood earlier. */
+  asOf: (instant: string): string => `At ${instant}:`,
+  goThere: (text: string): string => `Go to: ${text}`,
+  followed: 'The life of this request',
+};
+
+export type WhyWords = typeof englishWhy;

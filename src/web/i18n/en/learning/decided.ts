@@ -1,0 +1,45 @@
+/** "When was it decided?" on the page, in English. */
+
+import type { AskedOutcome, DecidedLine } from '#protocol/why/decided.ts';
+import type { SafetyProperty } from '#protocol/safety.ts';
+import { instantText, percentText } from '#web/i18n/measure.ts';
+
+const LINES: Readonly<Record<DecidedLine, string>> = {
+  recorded: 'with everything done later',
+  untouched: 'without later faults and maintenance',
+};
+
+export const englishDecided = {
+  ask: 'When was it decided?',
+  outcome: (asked: AskedOutcome, nameOf: (property: SafetyProperty) => string): string => {
+    switch (asked.type) {
+      case 'guarantee':
+        return `Broken: ${nameOf(asked.property)}`;
+      case 'leader':
+        return `${asked.member} won the election in term ${asked.term}`;
+      case 'entry':
+        return `Entry ${asked.index} of term ${asked.term} was ${asked.fate === 'kept' ? 'committed' : 'replaced'}`;
+      case 'request':
+        return `“${asked.label}” failed`;
+    }
+  },
+  working: 'Replaying the run with different random choices…',
+  cancel: 'Cancel',
+  close: 'Close the answer',
+  /** A command of the run. */
+  byCommand: (at: number): string => `At ${instantText(at)} s, by this command:`,
+  /** Other latencies or election timeouts would have led elsewhere. */
+  byChance: (at: number): string => `At ${instantText(at)} s, by chance:`,
+  /** What chance decides. */
+  drawn: 'Chance decides latencies, losses, and the election timeout that a member draws when it becomes a follower.',
+  likely: (from: number, to: number): string =>
+    `Before it, ${percentText(from)} of the replays end this way; after it, ${percentText(to)}.`,
+  before: 'Go to just before',
+  beginning: (at: number): string => `As early as ${instantText(at)} s, nearly every replay ended this way.`,
+  gradually: 'Not at one instant: it became likely little by little.',
+  absent: 'This cannot be answered: that part of the run is no longer in memory.',
+  failed: (detail: string): string => `The run could not be replayed: ${detail}`,
+  lines: LINES,
+  replays: (count: number): string => `${count} replays. Above the timeline: how many end this way, starting from each instant`,
+  columns: { at: 'Instant', share: 'Replays that end this way' },
+};

@@ -1,0 +1,41 @@
+/** What is said of files that were not opened, in English. */
+
+import { kindText, type OtherKind } from '#base/files/kind.ts';
+import { problemText } from '#base/files/problem.ts';
+import type { Unopened } from '#protocol/shared-run.ts';
+
+/** What can be done with a file that the page does not open; empty where there is nothing to say. */
+const WAYS: Readonly<Record<OtherKind, string>> = {
+  snapshot: '',
+  'simulated-snapshot': ' `etcdctl snapshot status` says what is in it.',
+  history: '',
+  'member-log': '',
+  configuration: ' Write it to a file in the terminal (`cat > etcd.yml <<EOF`), and `etcd --config-file etcd.yml` starts a member with it.',
+  image: '',
+  archive: ' Unpack it, and open what is in it.',
+  document: '',
+  page: ' To open a run from a link, paste the link into the address bar.',
+  data: '',
+  binary: '',
+};
+
+function reasonText(reason: Unopened): string {
+  switch (reason.type) {
+    case 'unreadable':
+      return 'the browser cannot read it.';
+    case 'problem':
+      return `${problemText(reason.problem)}.`;
+    case 'other':
+      return `it looks like ${kindText(reason.kind)}.${WAYS[reason.kind]}`;
+    case 'no-log':
+      return 'it contains no etcd log.';
+    case 'run':
+      return `${reason.where === '' ? '' : `${reason.where}: `}${reason.message}.`;
+    case 'script':
+      return `it was read as a scenario or a lesson, and one of its lines cannot be played. ${reason.message}`;
+  }
+}
+
+export const englishFiles = {
+  notOpened: (name: string, reason: Unopened): string => `${name} was not opened: ${reasonText(reason)}\nThe current cluster is unchanged.`,
+};

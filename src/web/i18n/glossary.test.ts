@@ -1,0 +1,35 @@
+/** Words are found where they stand, once each, in both languages. */
+import { describe, expect, it } from 'vitest';
+import { chinese } from '#web/i18n/zh-CN/messages.ts';
+import { english } from '#web/i18n/en/messages.ts';
+import { GLOSSARY_IDS, glossaryParts, type Glossary } from '#web/i18n/glossary.ts';
+
+const found = (text: string, glossary: Glossary): readonly string[] =>
+  glossaryParts(text, glossary).flatMap(({ text: word, id }) => (id === undefined ? [] : [`${id}: ${word}`]));
+
+describe('the glossary', () => {
+  it('is found in a text, each word where it first stands, and no text is lost', () => {
+    const text = 'etcd-2 leads term 3. A majority has term 3 in its log.';
+    expect(found(text, english.glossary.of)).toEqual(['leader: leads', 'term: term', 'quorum: majority', 'log: log']);
+    expect(
+      glossaryParts(text, english.glossary.of)
+        .map((part) => part.text)
+        .join(''),
+    ).toBe(text);
+    expect(found('预候选者在任期 3 请求候选者投票', chinese.glossary.of)).toEqual([
+      'pre-candidate: 预候选者',
+      'term: 任期',
+      'candidate: 候选者',
+    ]);
+  });
+
+  it('does not take other words for its own', () => {
+    expect(found('Determine the next terminal; watch the catalogue.', english.glossary.of)).toEqual([]);
+  });
+
+  it.each([english, chinese])('explains what the log shows ($languageName)', (words) => {
+    const text = `${words.log.explained} · ${words.log.leaderKnows('etcd-1')}`;
+    expect(found(text, words.glossary.of).map((each) => each.split(':')[0])).toEqual(['committed', 'applied', 'match', 'next']);
+    for (const id of GLOSSARY_IDS) expect(words.glossary.of[id].means).toMatch(/[.。]$/u);
+  });
+});

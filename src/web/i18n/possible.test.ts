@@ -1,0 +1,34 @@
+/** "Can this happen?" in both languages: what is forbidden is named with the member, the entry and the term. */
+import { describe, expect, it } from 'vitest';
+
+import { drawn } from '#analysis/reachability/examples.ts';
+import { judge } from '#analysis/reachability/judge.ts';
+import { chinesePossible } from '#web/i18n/zh-CN/learning/possible.ts';
+import { englishPossible } from '#web/i18n/en/learning/possible.ts';
+
+const STATES = {
+  'no-holes': 'S1: 1 _ 1',
+  'terms-never-fall': 'S1: 1 3 2',
+  'one-past': 'S1: 1 1 3\nS2: 1 2 3',
+  'one-leader': 'S1 leader 2: 1\nS2 leader 2: 1\nS3: 1',
+  'own-term': 'S1 leader 1: 1 2',
+  'leader-runs': 'S1 leader 2 dead: 1 2',
+  'leader-has-its-term': 'S1 leader 2: 1 2\nS2: 1 2 2',
+  'committed-stays': 'S1: 1 1*\nS2 leader 2: 1 2\nS3: 1 2',
+  'majority-elects': 'S1: 1\nS2: 2\nS3: 3',
+} as const;
+
+describe('a state that cannot happen', () => {
+  it.each(Object.entries(STATES))('%s', (rule, text) => {
+    const answer = judge(drawn(text));
+    if (answer.type !== 'impossible') throw new Error(`${text}: ${answer.type}`);
+    expect(answer.breach.rule).toBe(rule);
+    const name = answer.part[answer.breach.member]?.name ?? '?';
+    for (const words of [englishPossible, chinesePossible]) {
+      const told = words.breach(answer.part, answer.breach);
+      expect(told).toContain(name);
+      expect(told).not.toMatch(/undefined|NaN/);
+    }
+    expect(chinesePossible.breach(answer.part, answer.breach)).toMatch(/[\u4e00-\u9fff]/);
+  });
+});

@@ -1,0 +1,116 @@
+/**
+ * What a member is asked, what can be done with it and what comes of it is said in both languages, whatever the
+ * question.
+ */
+import { describe, expect, it } from 'vitest';
+
+import type { Decision, DecisionName, Guarantee, OwnReason, QuestionKind } from '#base/decision.ts';
+import type { AskedView, VerdictView } from '#protocol/takeover.ts';
+import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
+import { englishTakeover } from '#web/i18n/en/learning/takeover.ts';
+
+/** What can be done with each question; the compiler refuses a kind that is missing here. */
+const CHOICES: Readonly<Record<QuestionKind, readonly DecisionName[]>> = {
+  vote: ['grant', 'refuse', 'ignore'],
+  'pre-vote': ['grant', 'refuse', 'ignore'],
+  votes: ['lead', 'wait', 'step-down'],
+  append: ['append', 'refuse', 'acknowledge', 'ignore'],
+  'old-leader': ['append', 'refuse', 'acknowledge', 'ignore'],
+  'other-leader': ['step-down', 'lead', 'ignore'],
+  commit: ['commit'],
+  refused: ['resend', 'count', 'ignore'],
+  snapshot: ['append', 'acknowledge', 'ignore'],
+  read: ['answer', 'ask', 'ignore'],
+  proposal: ['append', 'commit', 'ignore'],
+  'timeout-now': ['campaign', 'ignore'],
+};
+const REASONS: Readonly<Record<OwnReason, true>> = {
+  free: true,
+  again: true,
+  'voted-for-other': true,
+  'follows-a-leader': true,
+  'log-not-up-to-date': true,
+  'lower-term': true,
+  'in-lease': true,
+  fits: true,
+  conflict: true,
+  'has-it-all': true,
+  'no-match': true,
+  gap: true,
+  'old-term': true,
+  'higher-term': true,
+  elected: true,
+  majority: true,
+  'no-majority': true,
+  lost: true,
+  'older-term': true,
+  'goes-back': true,
+  behind: true,
+  'may-be-deposed': true,
+  'first-commit': true,
+  'leader-appends': true,
+  'handing-over': true,
+  'asked-by-leader': true,
+  'cannot-lead': true,
+};
+const RISKS: readonly (Guarantee | undefined)[] = [
+  'election-safety',
+  'log-matching',
+  'leader-completeness',
+  'state-machine-safety',
+  'linearizability',
+  undefined,
+];
+
+const asked = (kind: QuestionKind, entries: AskedView['entries'] = []): AskedView => ({
+  event: 1,
+  kind,
+  from: 'etcd-1',
+  term: 3,
+  place: { index: 8, term: 2 },
+  entries,
+  self: { term: 2, vote: undefined, lead: 'etcd-2', last: { index: 9, term: 2 }, commit: 8 },
+  others: [
+    { name: 'etcd-1', index: 9 },
+    { name: 'etcd-2', index: 8 },
+  ],
+  votes: ['etcd-1', 'etcd-3'],
+  majority: 2,
+  choices: [],
+});
+
+const decision = (does: DecisionName): Decision => (does === 'commit' ? { does, index: 9 } : { does });
+
+describe.each([
+  ['English', englishTakeover, /^[A-Z“\d]|^etcd/],
+  ['Chinese', chineseTakeover, /[\u4e00-\u9fff]/],
+] as const)('in %s', (_, words, isSaid) => {
+  it.each(Object.entries(CHOICES))('%s', (name, choices) => {
+    const kind = name as QuestionKind; // a key of the table above
+    for (const question of [asked(kind), asked(kind, [{ index: 9, term: 3 }])]) {
+      expect(words.question(question)).toMatch(isSaid);
+      for (const own of choices.map(decision)) {
+        expect(words.choice(question, own)).toMatch(isSaid);
+        expect(words.because(question, own)).toMatch(isSaid);
+        for (const risk of RISKS) {
+          const verdict: VerdictView = { asked: question, chosen: own, isRight: false, own, reason: 'fits', risk };
+          for (const text of [words.consequence(verdict), words.wrong(verdict), words.late(verdict)]) expect(text).toMatch(isSaid);
+        }
+      }
+    }
+  });
+
+  it('says why', () => {
+    for (const reason of Object.keys(REASONS) as OwnReason[]) {
+      const verdict: VerdictView = {
+        asked: asked('vote'),
+        chosen: undefined,
+        isRight: false,
+        own: { does: 'grant' },
+        reason,
+        risk: undefined,
+      };
+      expect(words.reason(verdict)).toMatch(isSaid);
+    }
+  });
+});

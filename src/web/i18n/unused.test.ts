@@ -1,0 +1,15 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { english } from '#web/i18n/en/messages.ts';
+
+/** Names of sentences, and of groups of them. */
+const namesOf = (words: object): readonly string[] =>
+  Object.entries(words).flatMap(([name, value]) => [name, ...(typeof value === 'object' && value !== null ? namesOf(value) : [])]);
+
+it('no sentence is kept that nothing names', () => {
+  const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter(
+    (file) => /\.tsx?$/.test(file) && !/(english|chinese)[\w-]*\.ts$|unused\.test\.ts$/.test(file),
+  );
+  const written = new Set(files.flatMap((file) => readFileSync(`src/${file}`, 'utf8').match(/[\w-]+/g) ?? []));
+  expect(namesOf(english).filter((name) => name.split(' ').some((part) => !written.has(part)))).toEqual([]);
+});

@@ -1,0 +1,56 @@
+/** English sentences that were once hard to read keep their plain wording. */
+import { describe, expect, it } from 'vitest';
+import { englishInspect } from '#web/i18n/en/cluster/inspect.ts';
+import { englishWhy } from '#web/i18n/en/cluster/why.ts';
+import { english } from '#web/i18n/en/messages.ts';
+import { phraseText } from '#web/i18n/phrase.ts';
+import type { Situation } from '#web/i18n/situation.ts';
+
+const CALM: Situation = {
+  headline: { type: 'booting' },
+  broken: undefined,
+  claims: undefined,
+  dead: [],
+  crashed: [],
+  frozen: [],
+  cutOff: [],
+};
+
+describe('the English page', () => {
+  it('says that no command matches a search', () => {
+    expect(english.controls.palette.none).toBe('No matching command.');
+  });
+
+  it('counts checks as one says it', () => {
+    expect([1, 2, 3].map(englishInspect.safety.times)).toEqual(['checked once', 'checked twice', 'checked 3 times']);
+  });
+
+  it('sets the name of a broken guarantee apart from the count of the others', () => {
+    const headline = (others: number): string =>
+      phraseText(english.headline({ ...CALM, broken: { property: 'monotone-vote', at: 330_000, others } }));
+    expect(headline(1)).toContain('“One vote per term”, and one more guarantee.');
+    expect(headline(2)).toContain('“One vote per term”, and 2 more guarantees.');
+  });
+
+  it('says what choosing members for a cut does to them', () => {
+    expect([english.actions.chooseSides, english.actions.chosen([])]).toEqual([
+      'Choose the members to cut off from the rest.',
+      'Choose the members to cut off from the rest.',
+    ]);
+  });
+
+  it('says why the first election timeout is short, in an event and in a reason', () => {
+    const fact = { type: 'election-timeout', afterMicros: 300_000, ticks: 3, skipped: true } as const;
+    const event = english.fact({ seq: 1, id: 1, cause: 0, at: 0, member: 'etcd-1', term: 1, fact });
+    const reason = englishWhy.reason({ type: 'timed-out', member: 'etcd-1', ticks: 3, micros: 300_000, skipped: true });
+    for (const { text } of [event, reason]) expect(text).toContain('; etcd shortens the first wait after a start');
+  });
+
+  it.each([
+    [[], 'Restarting a would restore a majority.'],
+    [['b'], 'Restarting both a and b would restore a majority.'],
+    [['b', 'c'], 'Restarting all of a, b and c would restore a majority.'],
+  ])('says that a majority needs every member that the hint names: a and %j', (others, advice) => {
+    expect(english.hints['no-quorum'].text('a', others)).toContain(advice);
+  });
+});

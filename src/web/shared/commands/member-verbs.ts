@@ -1,0 +1,22 @@
+/** What can be done to a member, each with its key and the states in which it can be done. */
+
+import type { MemberVerb } from '#web/store/actions/tools.ts';
+import type { MemberView } from '#protocol/frame.ts';
+
+interface DeclaredVerb {
+  readonly key?: string;
+  /** @param alone it is the only member */
+  readonly can: (member: MemberView, alone: boolean) => boolean;
+}
+
+const isDown = ({ life }: MemberView): boolean => life === 'dead' || life === 'crashed';
+
+export const MEMBER_VERBS: Readonly<Record<MemberVerb, DeclaredVerb>> = {
+  restart: { key: 'r', can: isDown },
+  wipe: { can: isDown },
+  kill: { key: 'k', can: (member) => !isDown(member) },
+  freeze: { key: 'f', can: ({ life }) => life === 'up' },
+  thaw: { key: 'f', can: ({ life }) => life === 'frozen' },
+  timeout: { can: ({ life, role }) => life === 'up' && role !== 'leader' },
+  isolate: { key: 'i', can: (member, alone) => !isDown(member) && !alone },
+};

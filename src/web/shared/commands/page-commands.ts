@@ -1,0 +1,162 @@
+/**
+ * Everything that the page itself can do, each once: its key, when it can be done, and what it does. Keys, palette,
+ * menus, buttons and help read it here; what it is called stands under the same name in the words.
+ */
+
+import type { Playground } from '#web/store/playground.ts';
+import type { RailTab } from '#web/store/saved/preferences.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
+import type { MemberVerb } from '#web/store/actions/tools.ts';
+import { selectedMember } from '#protocol/selection.ts';
+import type { Pace } from '#protocol/frame.ts';
+import type { Catalogue } from '#web/i18n/en/messages.ts';
+import { NARROW } from '#web/shared/hooks/use-media.ts';
+import { togglePanel, type Panel } from '#web/shared/commands/panels.ts';
+import { wordsOf } from '#web/shared/hooks/playground-context.ts';
+import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
+import { placeOfMenu } from '#web/shared/hooks/pointer-place.ts';
+
+export type PageCommand = keyof Catalogue['controls']['commands'];
+
+interface Declared {
+  /** As it is printed. */
+  readonly key?: string | undefined;
+  /** Whether there is something to do now; without it there always is. */
+  readonly can?: (state: PlaygroundState) => boolean;
+  /** Undefined: the key alone does it (use-keyboard.ts), and nothing else offers it. */
+  readonly run: ((playground: Playground) => void) | undefined;
+}
+
+/** Fixed paces on offer: virtual time in wall time. */
+export const RATES = [1 / 1000, 1 / 200, 1 / 50, 1 / 10, 1 / 2, 1, 2, 10] as const;
+
+/** A pace slower or faster than the present one, among the fixed ones. */
+function otherPace(pace: Pace | undefined, step: 1 | -1): Pace {
+  if (pace?.type === 'fastest') return step < 0 ? { type: 'fixed', rate: RATES.at(-1) ?? 1 } : pace;
+  const rate = pace?.type === 'fixed' ? pace.rate : 1 / 50;
+  const next = step > 0 ? RATES.find((each) => each > rate) : RATES.findLast((each) => each < rate);
+  return next === undefined ? (step > 0 ? { type: 'fastest' } : { type: 'fixed', rate: RATES[0] }) : { type: 'fixed', rate: next };
+}
+
+const changePace = (key: string, step: 1 | -1): Declared => ({
+  key,
+  run: ({ store, actions }) => actions.setPace(otherPace(store.getState().frame?.pace, step)),
+});
+const dialog = (name: NonNullable<PlaygroundState['dialog']>, key?: string): Declared => ({
+  key,
+  run: ({ actions }) => actions.show(name),
+});
+const tab = (railTab: RailTab): Declared => ({ run: ({ actions }) => actions.prefer({ rail: true, railTab }) });
+const panel = (name: Panel, key: string): Declared => ({ key, run: (playground) => togglePanel(playground, name) });
+const several = ({ frame }: PlaygroundState): boolean => (frame?.members.length ?? 0) > 1;
+
+/** Something that is done to the chosen member. */
+function toChosen(verb: MemberVerb, instead?: MemberVerb): Declared {
+  /** Of the two, what can be done now, and to whom. */
+  const possible = (state: PlaygroundState): readonly [MemberVerb, string] | undefined => {
+    const member = state.frame?.members.find(({ name }) => name === selectedMember(state.selected));
+    const found = [verb, instead ?? verb].find((each) => member !== undefined && MEMBER_VERBS[each].can(member, !several(state)));
+    return member === undefined || found === undefined ? undefined : [found, member.name];
+  };
+  return {
+    key: MEMBER_VERBS[verb].key,
+    can: (state) => possible(state) !== undefined,
+    run: ({ store, actions }) => {
+      const state = store.getState();
+      const found = possible(state);
+      if (found === undefined) return;
+      actions.toMember(...found);
+      // Its card would lie over what comes of it.
+      if (state.mode !== 'page' && !state.preferences.rail) actions.select(undefined);
+    },
+  };
+}
+
+/** In the order in which they are listed. */
+export const COMMANDS: Readonly<Record<PageCommand, Declared>> = {
+  play: { key: 'Space', run: ({ actions }) => actions.playOrPause() },
+  step: { key: '.', run: ({ actions }) => actions.step() },
+  stepBack: { key: ',', run: ({ actions }) => actions.stepBack() },
+  present: { key: 'End', run: ({ store, actions }) => actions.seek(store.getState().frame?.head ?? 0) },
+  start: { key: 'Home', run: ({ actions }) => actions.seek(0) },
+  slower: changePace('[', -1),
+  faster: changePace(']', 1),
+  automatic: { key: '\\', run: ({ actions }) => actions.setPace({ type: 'adaptive' }) },
+  bookmark: {
+    key: 'b',
+    run: ({ store, actions }) => {
+      const { language, bookmarks } = store.getState();
+      actions.bookmark(wordsOf(language).controls.bookmark.name(bookmarks.length + 1));
+    },
+  },
+  breakpoints: dialog('breakpoints', 'B'),
+  undo: { key: 'Ctrl+Z', run: ({ actions }) => actions.undo() },
+  palette: dialog('palette', 'Ctrl+K'),
+  choose: { key: '1 – 9', run: undefined },
+  menu: {
+    key: 'm',
+    run: ({ store, actions }) => {
+      const { x, y } = placeOfMenu();
+      actions.openMenu(store.getState().selected ?? { type: 'stage' }, x, y);
+    },
+  },
+  kill: toChosen('kill'),
+  restart: toChosen('restart'),
+  freeze: toChosen('freeze', 'thaw'),
+  isolate: toChosen('isolate'),
+  sides: { key: 'p', can: several, run: ({ actions }) => actions.chooseSides() },
+  heal: { key: 'h', run: ({ actions }) => actions.heal() },
+  request: { key: 'n', run: ({ store, actions }) => actions.prefer({ request: !store.getState().preferences.request }) },
+  view: {
+    key: 'v',
+    run: ({ store, actions }) => actions.prefer({ stage: store.getState().preferences.stage === 'ring' ? 'time' : 'ring', table: false }),
+  },
+  table: { key: 'a', run: ({ store, actions }) => actions.prefer({ table: !store.getState().preferences.table }) },
+  log: panel('log', 'l'),
+  details: panel('details', 'e'),
+  terminal: panel('terminal', 't'),
+  why: tab('why'),
+  member: tab('member'),
+  data: tab('data'),
+  safety: tab('safety'),
+  newCluster: dialog('new'),
+  branches: dialog('branches'),
+  share: dialog('share'),
+  course: dialog('course'),
+  scenarios: dialog('scenarios'),
+  defects: dialog('defects'),
+  possible: dialog('possible'),
+  attach: dialog('attach'),
+  room: {
+    key: 'w',
+    // A phone is no projector.
+    can: ({ mode }) => mode === 'room' || (mode === 'page' && !window.matchMedia(NARROW).matches),
+    run: ({ store, actions }) => actions.setMode(store.getState().mode === 'page' ? 'room' : 'page'),
+  },
+  theme: { run: ({ store, actions }) => actions.setTheme(store.getState().theme === 'light' ? 'dark' : 'light') },
+  language: { run: ({ store, actions }) => actions.setLanguage(store.getState().language === 'en' ? 'zh' : 'en') },
+  help: dialog('help', '?'),
+  close: { key: 'Esc', run: undefined },
+};
+
+// The keys of the object are those of its type.
+export const PAGE_COMMANDS = Object.keys(COMMANDS) as readonly PageCommand[]; // as said above
+
+/** Keys as the browser names them, where they are not what is printed. */
+const PRINTED: Readonly<Record<string, string>> = { ' ': 'Space' };
+
+/** The command of a key as it is pressed, such as `k` or `Ctrl+K`; undefined if it has none. */
+export function commandOfKey(key: string): PageCommand | undefined {
+  return PAGE_COMMANDS.find((id) => COMMANDS[id].key === (PRINTED[key] ?? key));
+}
+
+/** Whether a menu, a list or a key offers it now. */
+export const isOffered = (id: PageCommand, state: PlaygroundState): boolean =>
+  COMMANDS[id].run !== undefined && (COMMANDS[id].can?.(state) ?? true);
+
+/** Does it. @returns false if there was nothing to do */
+export function runCommand(id: PageCommand, playground: Playground): boolean {
+  if (!isOffered(id, playground.store.getState())) return false;
+  COMMANDS[id].run?.(playground);
+  return true;
+}

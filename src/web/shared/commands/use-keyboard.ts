@@ -1,0 +1,118 @@
+/** The keys of the page. Nothing happens while someone types, and a focused button keeps its own space and Enter. */
+
+import { useEffect } from 'react';
+import { asksFor } from '#web/store/actions/lesson-actions.ts';
+import { askedNow } from '#web/store/actions/takeover-actions.ts';
+import { selectedMember } from '#protocol/selection.ts';
+import type { Playground } from '#web/store/playground.ts';
+import { commandOfKey, runCommand, type PageCommand } from '#web/shared/commands/page-commands.ts';
+import { usePage } from '#web/shared/hooks/playground-context.ts';
+
+function isTyping(target: EventTarget | null): boolean {
+  return target instanceof HTMLElement && (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName));
+}
+
+function isButton(target: EventTarget | null): boolean {
+  return target instanceof Element && target.closest('button, [role="button"], a, summary') !== null;
+}
+
+/** Things that have their own use for the keys of moving. */
+function movesItself(target: EventTarget | null): boolean {
+  return (
+    target instanceof Element && target.closest('[role="slider"], [role="tablist"], [tabindex="0"][role="region"], ol, .scroll') !== null
+  );
+}
+
+/** What a presenter's clicker sends, and the arrow keys, before a room. */
+const CLICKER: Readonly<Record<string, PageCommand>> = {
+  PageDown: 'step',
+  ArrowRight: 'step',
+  ArrowDown: 'step',
+  PageUp: 'stepBack',
+  ArrowLeft: 'stepBack',
+  ArrowUp: 'stepBack',
+};
+
+function act(key: string, playground: Playground): boolean {
+  const { store, actions } = playground;
+  const state = store.getState();
+  const number = /^[1-9]$/.test(key) ? Number(key) : 0;
+  const { lesson } = state;
+  if (state.takeover !== undefined && state.game.isTold && lesson?.phase !== 'standing') {
+    if (key === 'Enter') actions.goOn();
+    if (key === 'Enter' || (number > 0 && state.takeover.asked !== undefined)) return true;
+  }
+  const asked = askedNow(state);
+  if (number > 0 && asked !== undefined) {
+    const choice = asked.choices[number - 1];
+    // An index is typed: the key goes on into the field.
+    const field = document.querySelector<HTMLInputElement>('.takeover-index input');
+    field?.focus();
+    if (field === null && choice !== undefined) actions.decide(choice);
+    return field === null;
+  }
+  if (number > 0 && lesson?.phase === 'asking' && lesson.answers.length > 0) {
+    // Before a class a question waits: its hands are counted first.
+    if (state.mode === 'room') document.querySelectorAll<HTMLInputElement>('.lesson-hands input')[number - 1]?.select();
+    else actions.answerLesson(`${number}`);
+    return true;
+  }
+  if (number > 0) {
+    const member = state.frame?.members[number - 1];
+    if (member === undefined) return false;
+    // The key chooses, and so does a second press of it, before `k` or `r`; a click lets go.
+    const isChosen = state.choosing === undefined && asksFor(state) === undefined && selectedMember(state.selected) === member.name;
+    if (!isChosen) actions.pick(member.name);
+    return true;
+  }
+  if (key === 'Enter') {
+    if (state.choosing === undefined) {
+      if (lesson?.phase === 'standing') actions.nextBeat();
+      if (lesson?.phase === 'asking' && state.mode === 'room') actions.revealAnswer();
+      return lesson !== undefined;
+    }
+    actions.cut();
+    return true;
+  }
+  const command = (state.mode === 'room' ? CLICKER[key] : undefined) ?? commandOfKey(key);
+  return command !== undefined && runCommand(command, playground);
+}
+
+/** Ctrl or Cmd with a letter. @returns whether it meant something */
+function withModifier(event: KeyboardEvent, playground: Playground): boolean {
+  if (event.altKey || event.shiftKey || !(event.ctrlKey || event.metaKey)) return false;
+  const command = commandOfKey(`Ctrl+${event.key.toUpperCase()}`);
+  // Fields undo what was typed in them.
+  return command !== undefined && !(command === 'undo' && isTyping(event.target)) && runCommand(command, playground);
+}
+
+/** Listens for the page's keys as long as the page stands. */
+export function useKeyboard(): void {
+  const { playground } = usePage();
+  useEffect(() => {
+    const { store, actions } = playground;
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if (event.isComposing || event.defaultPrevented) return;
+      if (store.getState().dialog === undefined && withModifier(event, playground)) {
+        event.preventDefault();
+        return;
+      }
+      if (event.ctrlKey || event.metaKey || event.altKey) return;
+      if (event.key === 'Escape') {
+        // The browser closes a dialog, and of two the one on top.
+        if (event.target instanceof Element && event.target.closest('dialog') !== null) return;
+        if (isTyping(event.target) && event.target instanceof HTMLElement) event.target.blur();
+        else actions.letGo();
+        return;
+      }
+      if (isTyping(event.target) || store.getState().dialog !== undefined) return;
+      if ((event.key === ' ' || event.key === 'Enter') && isButton(event.target)) return;
+      if ((event.key === 'Home' || event.key === 'End') && movesItself(event.target)) return;
+      if (act(event.key, playground)) event.preventDefault();
+    };
+    window.addEventListener('keydown', onKeyDown);
+    return () => {
+      window.removeEventListener('keydown', onKeyDown);
+    };
+  }, [playground]);
+}

@@ -1,0 +1,77 @@
+/** Keeps a part of the page that fails to load or render from blanking the rest. */
+
+import { Component, Suspense, type JSX, type ReactNode } from 'react';
+import { isLoadFailure } from '#web/store/load-failure.ts';
+import type { Catalogue } from '#web/i18n/en/messages.ts';
+import { useWords } from '#web/shared/hooks/playground-context.ts';
+
+interface FailureProps {
+  readonly words: Catalogue['failedPart'];
+  /** Undefined if a file failed to load: browsers do not retry an import, and a new deployment may have removed it. */
+  readonly retry?: (() => void) | undefined;
+  readonly className?: string | undefined;
+}
+
+export function FailureMessage({ words, retry, className = '' }: FailureProps): JSX.Element {
+  return (
+    <div className={`failed-part ${className}`} role="alert">
+      <p>{retry === undefined ? words.notLoaded : words.notRendered}</p>
+      {retry !== undefined && (
+        <button type="button" className="button" onClick={retry}>
+          {words.retry}
+        </button>
+      )}
+      <button type="button" className="button" onClick={() => location.reload()}>
+        {words.reload}
+      </button>
+    </div>
+  );
+}
+
+function Failure(props: Omit<FailureProps, 'words'>): JSX.Element {
+  return <FailureMessage words={useWords().failedPart} {...props} />;
+}
+
+interface BoundaryProps {
+  /** Of the message, which takes the children's place in the layout. */
+  readonly className?: string;
+  /** Returns what to show instead of the bare message. */
+  readonly wrap?: (message: JSX.Element) => ReactNode;
+  /** The children are tried again when this changes. */
+  readonly resetKey?: string | undefined;
+  readonly children: ReactNode;
+}
+
+interface BoundaryState {
+  readonly failure: 'load' | 'render' | undefined;
+  readonly resetKey: string | undefined;
+}
+
+export class ErrorBoundary extends Component<BoundaryProps, BoundaryState> {
+  override state: BoundaryState = { failure: undefined, resetKey: undefined };
+
+  static getDerivedStateFromProps({ resetKey }: BoundaryProps, state: BoundaryState): BoundaryState {
+    return resetKey === state.resetKey ? state : { failure: undefined, resetKey };
+  }
+
+  static getDerivedStateFromError(error: unknown): Partial<BoundaryState> {
+    return { failure: isLoadFailure(error) ? 'load' : 'render' };
+  }
+
+  override render(): ReactNode {
+    const { className, wrap, children } = this.props;
+    if (this.state.failure === undefined) return children;
+    const retry = this.state.failure === 'load' ? undefined : () => this.setState({ failure: undefined });
+    const message = <Failure className={className} retry={retry} />;
+    return wrap === undefined ? message : wrap(message);
+  }
+}
+
+/** Shows `fallback` while its children load, and a message if they fail. */
+export function LazyPart({ fallback, children, ...boundary }: BoundaryProps & { readonly fallback?: ReactNode }): JSX.Element {
+  return (
+    <ErrorBoundary {...boundary}>
+      <Suspense fallback={fallback}>{children}</Suspense>
+    </ErrorBoundary>
+  );
+}

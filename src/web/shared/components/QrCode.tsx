@@ -1,0 +1,45 @@
+/**
+ * A link as a QR code: a path of squares, dark on light in both themes, since cameras expect that. It fills the screen,
+ * because cameras read it from the last row of a room.
+ */
+
+import { useEffect, useMemo, useRef, type JSX } from 'react';
+import { encode } from 'uqr';
+import '#web/shared/components/qr.css';
+
+/** Empty modules around the code; the standard asks for four. */
+const QUIET_ZONE = 4;
+
+interface QrCodeProps {
+  readonly text: string;
+  readonly label: string;
+  readonly onClose: () => void;
+}
+
+/** The code alone. */
+export function QrPicture({ text, label }: Omit<QrCodeProps, 'onClose'>): JSX.Element {
+  const { size, path } = useMemo(() => {
+    const code = encode(text, { ecc: 'L', border: QUIET_ZONE });
+    const squares = code.data.flatMap((row, y) => row.flatMap((dark, x) => (dark ? [`M${x} ${y}h1v1h-1z`] : [])));
+    return { size: code.size, path: squares.join('') };
+  }, [text]);
+  return (
+    <svg className="qr-code" viewBox={`0 0 ${size} ${size}`} role="img" aria-label={label} shapeRendering="crispEdges">
+      <rect className="qr-light" width={size} height={size} />
+      <path className="qr-dark" d={path} />
+    </svg>
+  );
+}
+
+/** A click or Escape puts it away. */
+export function QrCode({ text, label, onClose }: QrCodeProps): JSX.Element {
+  const ref = useRef<HTMLDialogElement>(null);
+  useEffect(() => {
+    ref.current?.showModal();
+  }, []);
+  return (
+    <dialog ref={ref} className="qr-screen" aria-label={label} onClose={onClose} onClick={() => ref.current?.close()}>
+      <QrPicture text={text} label={label} />
+    </dialog>
+  );
+}

@@ -1,0 +1,22 @@
+import type { JSX } from 'react';
+import { glossaryParts } from '#web/i18n/glossary.ts';
+import { useWords } from '#web/shared/hooks/playground-context.ts';
+import { Unbroken } from '#web/shared/components/Unbroken.tsx';
+
+/** A text in which the words of the glossary say what they mean, on hover, focus or tap. */
+export function Explained({ text }: { readonly text: string }): JSX.Element {
+  const words = useWords();
+  return (
+    <>
+      {glossaryParts(text, words.glossary.of).map(({ text: part, id }, at) =>
+        id === undefined ? (
+          <Unbroken key={at} text={part} />
+        ) : (
+          <dfn key={at} className="word" data-word={id} tabIndex={0}>
+            {part}
+          </dfn>
+        ),
+      )}
+    </>
+  );
+}

@@ -1,0 +1,18 @@
+import type { JSX } from 'react';
+import { GLOSSARY_IDS } from '#web/i18n/glossary.ts';
+import { useWords } from '#web/shared/hooks/playground-context.ts';
+
+/** All words with what they mean. */
+export function GlossaryList(): JSX.Element {
+  const { glossary } = useWords();
+  return (
+    <dl className="glossary" aria-label={glossary.title}>
+      {GLOSSARY_IDS.map((id) => (
+        <div key={id}>
+          <dt>{glossary.of[id].name}</dt>
+          <dd>{glossary.of[id].means}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

@@ -1,0 +1,30 @@
+/** Everything that the page can do, by what it is about. Each action is declared in the file of its group. */
+
+import { clusterActions } from '#web/store/actions/cluster-actions.ts';
+import { dataActions } from '#web/store/actions/data-actions.ts';
+import { decidedActions } from '#web/store/actions/decided-actions.ts';
+import { lessonActions } from '#web/store/actions/lesson-actions.ts';
+import { pageActions } from '#web/store/actions/page-actions.ts';
+import { possibleActions } from '#web/store/actions/possible-actions.ts';
+import { requestActions } from '#web/store/actions/request-actions.ts';
+import { runActions } from '#web/store/actions/run-actions.ts';
+import { takeoverActions } from '#web/store/actions/takeover-actions.ts';
+import { terminalActions } from '#web/store/actions/terminal-actions.ts';
+import { timeActions } from '#web/store/actions/time-actions.ts';
+import type { Tools } from '#web/store/actions/tools.ts';
+
+export const createActions = (tools: Tools) => ({
+  ...runActions(tools),
+  ...timeActions(tools),
+  ...clusterActions(tools),
+  ...requestActions(tools),
+  ...dataActions(tools),
+  ...terminalActions(tools),
+  ...pageActions(tools),
+  ...lessonActions(tools),
+  ...takeoverActions(tools),
+  ...possibleActions(tools),
+  ...decidedActions(tools),
+});
+
+export type Actions = ReturnType<typeof createActions>;

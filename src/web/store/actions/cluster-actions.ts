@@ -1,0 +1,66 @@
+/** Actions on members, the network and new clusters, and on what is selected of them. */
+
+import type { Tools, MemberVerb } from '#web/store/actions/tools.ts';
+import { memberLine, newLine, partitionLine, type NewClusterInput } from '#web/store/command-lines.ts';
+import { isSameSelection, selectedMember, type Selection } from '#protocol/selection.ts';
+import { asksFor } from '#web/store/actions/lesson-actions.ts';
+
+export function clusterActions({ env, send, store, click, prefer }: Tools) {
+  const names = (): readonly string[] => store.getState().frame?.members.map((member) => member.name) ?? [];
+  return {
+    /** A click's line, or several one after another: shown, echoed and sent. */
+    say: (...lines: readonly string[]) => {
+      // One line of the shell: each waits for the one before it.
+      if (lines.length > 0) click(lines.join('; '));
+    },
+    toMember: (verb: MemberVerb, member: string) => {
+      click(memberLine(verb, member));
+    },
+    select: (selected: Selection | undefined) => {
+      if (selected?.type === 'entry' && asksFor(store.getState()) === 'entry') return send(env.conductor.answerLesson(`${selected.index}`));
+      store.setState({ selected });
+    },
+    /** The pointer or the focus rests on it, or on nothing. */
+    point: (pointed: Selection | undefined) => {
+      if (!isSameSelection(pointed, store.getState().pointed)) store.setState({ pointed });
+    },
+    /** Selects it and opens the why panel. */
+    explain: (selected: Selection) => {
+      store.setState({ selected });
+      prefer({ rail: true, railTab: 'why' });
+    },
+    /** A click on a member: chooses its side while sides are chosen, else selects it. */
+    pick: (member: string) => {
+      if (asksFor(store.getState()) === 'member') return send(env.conductor.answerLesson(member));
+      const { choosing, selected } = store.getState();
+      if (choosing === undefined)
+        store.setState({ selected: selectedMember(selected) === member ? undefined : { type: 'member', name: member } });
+      else store.setState({ choosing: choosing.includes(member) ? choosing.filter((name) => name !== member) : [...choosing, member] });
+    },
+    chooseSides: () => {
+      const member = selectedMember(store.getState().selected);
+      store.setState({ choosing: member === undefined ? [] : [member], selected: undefined });
+    },
+    cut: () => {
+      const chosen = store.getState().choosing ?? [];
+      if (chosen.length === 0 || chosen.length === names().length) return;
+      store.setState({ choosing: undefined });
+      click(partitionLine(chosen, names()));
+    },
+    heal: () => {
+      click('play heal');
+    },
+    letGo: () => {
+      const { dialog, choosing, menu, selected, mode } = store.getState();
+      if (menu !== undefined) store.setState({ menu: undefined });
+      else if (dialog !== undefined) store.setState({ dialog: undefined });
+      else if (choosing !== undefined) store.setState({ choosing: undefined });
+      else if (selected === undefined && mode === 'room') store.setState({ mode: 'page' });
+      else store.setState({ selected: undefined });
+    },
+    newRun: (input: NewClusterInput) => {
+      store.setState({ dialog: undefined, selected: undefined, choosing: undefined, requests: [] });
+      click(newLine(input));
+    },
+  };
+}

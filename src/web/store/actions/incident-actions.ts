@@ -1,0 +1,70 @@
+/**
+ * Logs of real members that somebody brings: read beside the cluster, which goes on, and played in it if that is
+ * wanted.
+ */
+
+import type { IncidentAnswer } from '#analysis/incident/answer.ts';
+import type { Unopened } from '#protocol/shared-run.ts';
+import type { Tools } from '#web/store/actions/tools.ts';
+import { isLoadFailure } from '#web/store/load-failure.ts';
+
+type Failed = Extract<IncidentAnswer, { readonly type: 'error' }>;
+
+function unopened({ problem }: Failed): Unopened {
+  if (problem.type !== 'no-log') return { type: 'problem', problem };
+  return problem.kind === undefined ? { type: 'no-log' } : { type: 'other', kind: problem.kind };
+}
+
+export function incidentActions({ env, store, exclusively }: Tools) {
+  let end: (() => void) | undefined;
+  const leaveIncident = (): void => {
+    end?.();
+    end = undefined;
+    if (store.getState().incident !== undefined) store.setState({ incident: undefined });
+  };
+  const openLogs = (files: readonly File[], otherwise?: Unopened): void => {
+    end?.();
+    const asked = env.readIncident(files, (part) => {
+      store.setState(({ incident }) => (incident?.files === files ? { incident: { ...incident, part } } : {}));
+    });
+    end = asked.end;
+    store.setState({ incident: { files, part: 0, answer: undefined }, dialog: 'incident', unopened: undefined });
+    const refuse = (name: string, reason: Unopened): void => {
+      store.setState({ incident: undefined, dialog: undefined, unopened: { name, reason } });
+    };
+    void asked.answer.then(
+      (answer) => {
+        const { incident } = store.getState();
+        // Others may have been brought meanwhile.
+        if (incident?.files !== files) return;
+        if (answer.type === 'error') refuse(answer.file, otherwise ?? unopened(answer));
+        else store.setState({ incident: { ...incident, answer } });
+      },
+      (error: unknown) => {
+        if (isLoadFailure(error)) store.setState({ incident: undefined, dialog: undefined, loadFailed: true });
+        else refuse(files[0]?.name ?? '', { type: 'unreadable' });
+      },
+    );
+  };
+  return {
+    openLogs,
+    leaveIncident,
+    addLogs: (files: readonly File[]) => openLogs([...(store.getState().incident?.files ?? []), ...files]),
+    playFirst: async (name: string, scenarios: Iterable<string>, toEnd = false): Promise<string | undefined> => {
+      let failure: string | undefined;
+      for (const text of scenarios) {
+        const { active } = store.getState().terminals;
+        const answer = await env.conductor.openFile(name, new TextEncoder().encode(text), active, toEnd);
+        if (answer.type === 'ok') {
+          leaveIncident();
+          store.setState({ dialog: undefined });
+          const { end: at } = answer;
+          if (at !== undefined) await exclusively((conductor) => conductor.seek(at));
+          return undefined;
+        }
+        failure = answer.type === 'error' && answer.reason.type === 'script' ? answer.reason.message : '';
+      }
+      return failure;
+    },
+  };
+}

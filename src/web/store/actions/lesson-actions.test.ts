@@ -1,0 +1,201 @@
+/** The course, and the files that are opened beside it. */
+import { describe, expect, it, vi } from 'vitest';
+import type { IncidentAnswer } from '#analysis/incident/answer.ts';
+import { NO_PROGRESS } from '#web/store/saved/course-progress.ts';
+import { progressToFile } from '#web/store/saved/progress-file.ts';
+import type { LessonView } from '#protocol/lesson.ts';
+import { testPlayground, update, PATIENCE } from '#web/store/testing/test-playground.ts';
+
+describe('the course', () => {
+  const lesson: LessonView = {
+    name: '02-two',
+    title: { en: 'Two' },
+    chapter: undefined,
+    beat: 0,
+    beats: 2,
+    type: 'predict',
+    phase: 'asking',
+    text: { en: 'Who?' },
+    answers: [],
+    click: 'member',
+    chosen: undefined,
+    right: undefined,
+    idea: undefined,
+    because: undefined,
+    source: undefined,
+    moment: undefined,
+    hint: undefined,
+    panels: ['log'],
+    isAnew: false,
+    asked: [],
+    heard: [],
+    lost: [],
+    ways: undefined,
+  };
+
+  it('opens a lesson where it was left, remembers each beat, and that it was seen to its end', async () => {
+    const { actions, store, conductor, sent, stored } = testPlayground();
+    conductor.openLesson = async (name, text, beat) => {
+      sent.push(`open ${name} ${text} ${beat}`);
+      return { type: 'ok' };
+    };
+    actions.receive(update({ lesson }));
+    actions.receive(update({ lesson: { ...lesson, phase: 'standing', chosen: 'etcd-2', right: 'etcd-1' } }));
+    actions.receive(update({ lesson: { ...lesson, beat: 1 } }));
+    const again = testPlayground({ stored });
+    expect(again.store.getState().course).toMatchObject({
+      last: '02-two',
+      lessons: { '02-two': { beat: 1, done: false, answers: { 0: false } } },
+    });
+    actions.openLesson('02-two');
+    await vi.waitFor(() => expect(sent).toEqual(['open 02-two lesson: Two 1']), PATIENCE);
+    await vi.waitFor(() => expect(store.getState().lessonOpening).toBeUndefined(), PATIENCE);
+    actions.receive(update({ lesson: { ...lesson, beat: 1, phase: 'standing', chosen: 'etcd-1', right: 'etcd-1' } }));
+    expect(store.getState().course).toMatchObject({
+      last: undefined,
+      lessons: { '02-two': { beat: 0, done: true, answers: { 0: false, 1: true } } },
+    });
+    // It is the last of the course: nothing follows.
+    actions.nextBeat();
+    expect(sent.at(-1)).toBe('nextBeat');
+    actions.receive(update({ lesson: 'none' }));
+    expect(store.getState()).toMatchObject({ lesson: undefined, firstAnswers: {} });
+  });
+
+  it('goes on with the lesson that follows, and counts the first answers of one that is begun anew', async () => {
+    const { actions, store, conductor, sent } = testPlayground();
+    conductor.openLesson = async (name, _, beat) => {
+      sent.push(`open ${name} ${beat}`);
+      return { type: 'ok' };
+    };
+    const end: LessonView = { ...lesson, name: '01-one', beat: 1, phase: 'standing' };
+    actions.receive(update({ lesson: end }));
+    actions.nextBeat();
+    await vi.waitFor(() => expect(sent).toEqual(['open 02-two 0']), PATIENCE);
+    const answered = { ...lesson, phase: 'standing', right: 'etcd-1' } as const;
+    for (const chosen of ['etcd-2', 'etcd-1']) actions.receive(update({ lesson: { ...answered, chosen } }));
+    expect(store.getState().firstAnswers).toEqual({ 0: false });
+    actions.receive(update({ lesson }));
+    actions.receive(update({ lesson: { ...answered, chosen: 'etcd-1' } }));
+    expect(store.getState().firstAnswers).toEqual({ 0: true });
+  });
+
+  it('takes a click on a member as the answer while it is asked for one', () => {
+    const { actions, store, sent } = testPlayground();
+    actions.receive(update({ lesson }));
+    actions.pick('etcd-2');
+    expect(sent).toEqual(['answerLesson etcd-2']);
+    actions.receive(update({ lesson: { ...lesson, phase: 'standing' } }));
+    actions.pick('etcd-2');
+    expect(store.getState().selected).toEqual({ type: 'member', name: 'etcd-2' });
+  });
+
+  it('says where a lesson is wrong that somebody brought', async () => {
+    const { actions, store, conductor } = testPlayground();
+    conductor.openFile = async () => ({ type: 'lesson', text: 'lesson: Mine' });
+    conductor.openLesson = async () => ({ type: 'error', line: 4, message: 'no answer comes out true' });
+    actions.openFile(new File(['lesson: Mine'], 'mine.play'));
+    const reason = { type: 'script', message: 'mine.play:4: no answer comes out true' };
+    await vi.waitFor(() => expect(store.getState().unopened).toEqual({ name: 'mine.play', reason }), PATIENCE);
+  });
+
+  it('reads logs of real members beside the run, one after another or at once', async () => {
+    const read: string[] = [];
+    const incident = { type: 'told' } as unknown as IncidentAnswer; // what it tells is not looked at here
+    const { actions, store, conductor } = testPlayground({
+      readIncident: (files) => {
+        read.push(files.map(({ name }) => name).join(' '));
+        const isLog = files.every(({ name }) => name.endsWith('.log'));
+        const answer: IncidentAnswer = isLog ? incident : { type: 'error', file: 'x.txt', problem: { type: 'no-log', kind: undefined } };
+        return { answer: Promise.resolve(answer), end: () => undefined };
+      },
+    });
+    conductor.openFile = async () => ({ type: 'error', reason: { type: 'other', kind: 'member-log' } });
+    actions.openFile(new File(['a'], 'a.log'));
+    await vi.waitFor(() => expect(store.getState().incident?.answer).toBe(incident), PATIENCE);
+    actions.openFile(new File(['b'], 'b.log'));
+    actions.show(undefined);
+    expect(store.getState().incident).toBeUndefined();
+    actions.openFile(new File(['c'], 'c.log'), new File(['d'], 'x.txt'));
+    await vi.waitFor(() => expect(store.getState().unopened).toEqual({ name: 'x.txt', reason: { type: 'no-log' } }), PATIENCE);
+    expect(store.getState().dialog).toBeUndefined();
+    expect(read).toEqual(['a.log', 'a.log b.log', 'c.log x.txt']);
+  });
+
+  it('plays the first of several scenarios that can be played, or says why none can', async () => {
+    const { actions, conductor } = testPlayground();
+    const tried: string[] = [];
+    conductor.openFile = async (_name, file) => {
+      tried.push(new TextDecoder().decode(file));
+      return tried.at(-1) === 'good' ? { type: 'ok' } : { type: 'error', reason: { type: 'script', message: 'no' } };
+    };
+    expect(await actions.playFirst('x', ['bad', 'good', 'other'])).toBeUndefined();
+    expect(tried).toEqual(['bad', 'good']);
+    expect(await actions.playFirst('x', ['bad'])).toBe('no');
+  });
+
+  it('takes progress along as a file, and adds what is read to what is there', async () => {
+    const { actions, store } = testPlayground();
+    actions.receive(update({ lesson: { ...lesson, beat: 1 } }));
+    const open = (text: string): void => actions.openFile(new File([text], 'course.json'));
+    open(
+      progressToFile({
+        lessons: { '02-two': { beat: 0, done: true }, '01-one': { beat: 3, done: false } },
+        last: '01-one',
+        declined: false,
+      }),
+    );
+    await vi.waitFor(() => expect(store.getState().dialog).toBe('course'), PATIENCE);
+    expect(store.getState().course).toMatchObject({
+      last: '02-two',
+      lessons: { '02-two': { beat: 1, done: true }, '01-one': { beat: 3, done: false } },
+    });
+    const { course } = store.getState();
+    const refused = async (text: string): Promise<unknown> => {
+      open(text);
+      await vi.waitFor(() => expect(store.getState().unopened).toBeDefined(), PATIENCE);
+      const { unopened } = store.getState();
+      actions.dismissUnopened();
+      return unopened?.reason;
+    };
+    expect(await refused('{"etcd-playground course": 7}')).toMatchObject({ message: 'this page reads form 1, not 7' });
+    expect(await refused('{"etcd-playground course": 1, "lessons": {"a"')).toMatchObject({
+      message: expect.stringContaining('cut short') as string,
+    });
+    expect(await refused('{"etcd-playground course": 1, "lessons": {"a": {"beat": -1, "done": true}}}')).toMatchObject({
+      where: 'lessons.a.beat',
+    });
+    expect(store.getState().course).toBe(course);
+  });
+
+  it('counts hands before a class, and lets the run answer with what most of them think', () => {
+    const { actions, store, sent } = testPlayground();
+    const asked: LessonView = { ...lesson, click: undefined, answers: ['a', 'b', 'c'].map((en) => ({ text: { en }, isTrue: undefined })) };
+    actions.receive(update({ lesson: asked }));
+    actions.revealAnswer();
+    actions.countHands(1, 14);
+    actions.countHands(2, 3);
+    expect(store.getState().hands).toEqual([0, 14, 3]);
+    actions.revealAnswer();
+    expect(sent).toEqual(['answerLesson ', 'answerLesson 2']);
+    actions.receive(update({ lesson: { ...asked, phase: 'standing' } }));
+    expect(store.getState().hands).toEqual([0, 14, 3]);
+    actions.receive(update({ lesson: { ...asked, beat: 1 } }));
+    expect(store.getState().hands).toEqual([]);
+    expect(actions.lessonLink('02-two', 1)).toBe('https://example.org/?lesson=02-two&beat=2');
+  });
+
+  it('reads nothing of a stored form that it does not know', () => {
+    const stored = new Map([['etcd-playground.course', '{"version":2,"lessons":{"a":{"beat":3}}}']]);
+    expect(testPlayground({ stored }).store.getState().course).toEqual(NO_PROGRESS);
+    expect(
+      testPlayground({
+        stored: new Map([['etcd-playground.course', '{"version":1,"lessons":{"a":{"beat":-3}},"last":7}']]),
+      }).store.getState().course,
+    ).toEqual({
+      lessons: { a: { beat: 0, done: false } },
+      last: undefined,
+      declined: false,
+    });
+  });
+});

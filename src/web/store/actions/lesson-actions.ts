@@ -1,0 +1,100 @@
+/** Actions on the course and its lessons. What is true in them the engine finds; the page sends what was chosen. */
+
+import type { Tools } from '#web/store/actions/tools.ts';
+import type { PlaygroundState } from '#web/store/state.ts';
+import type { LessonHead, LessonPanel } from '#protocol/lesson.ts';
+import { DEFECT_IDS } from '#protocol/defects.ts';
+import { SCENARIO_IDS } from '#protocol/scenario.ts';
+
+/** What a click answers, while a question waits for one. */
+export const asksFor = ({ lesson }: PlaygroundState): 'member' | 'entry' | undefined =>
+  lesson?.phase === 'asking' ? lesson.click : undefined;
+
+export function lessonActions(tools: Tools) {
+  const { env, store, send } = tools;
+  const { conductor, lessons } = env;
+  /** Otherwise a lesson that fails to load would keep all others from being opened. */
+  const sendOpening = (opened: Promise<void>): void => {
+    opened.catch(() => store.setState({ lessonOpening: undefined }));
+    send(opened);
+  };
+  const open = async (title: string, name: string, text: string, beat: number): Promise<void> => {
+    const answer = await conductor.openLesson(name, text, beat);
+    const reason = { type: 'script', message: answer.type === 'ok' ? '' : `${title}:${answer.line}: ${answer.message}` } as const;
+    const unopened = answer.type === 'ok' ? undefined : { name: title, reason };
+    store.setState({ unopened, lessonOpening: undefined, ...(answer.type === 'ok' ? { dialog: undefined, selected: undefined } : {}) });
+  };
+  const lessonHeads = async (names = lessons.names): Promise<readonly LessonHead[]> => {
+    const files = await Promise.all(names.map(async (name) => [name, (await lessons.text(name)) ?? ''] as const));
+    return conductor.lessonHeads(files);
+  };
+  const nameAfter = (name: string): string | undefined => {
+    const lists: readonly (readonly string[])[] = [lessons.names, SCENARIO_IDS, DEFECT_IDS];
+    const names = lists.find((list) => list.includes(name));
+    return names?.[names.indexOf(name) + 1];
+  };
+  const openLesson = (name = lessons.names[0] ?? '', beat?: number): void => {
+    store.setState({ lessonOpening: name });
+    const { course } = store.getState();
+    const opened = lessons.text(name).then((text) => {
+      if (text !== undefined) return open(name, name, text, beat ?? course.lessons[name]?.beat ?? 0);
+      store.setState({ lessonOpening: undefined, badParameter: { name: 'lesson', value: name, problem: 'lesson' } });
+      return undefined;
+    });
+    sendOpening(opened);
+  };
+  return {
+    /** The lessons of the course in their order, or those that are named. */
+    lessonHeads,
+    /** The one that follows; undefined after the last. */
+    lessonAfter: async (name: string) => {
+      const next = nameAfter(name);
+      return next === undefined ? undefined : (await lessonHeads([next]))[0];
+    },
+    /** A lesson of the course as it is printed for who teaches it. */
+    lessonSheet: async (name: string) => conductor.lessonSheet(name, (await lessons.text(name)) ?? ''),
+    /** Opens a lesson of the course, the first one if none is named; without a beat (an index) where it was left. */
+    openLesson,
+    /** Opens a lesson that somebody brought. */
+    openLessonText: (file: string, text: string) => {
+      store.setState({ lessonOpening: file });
+      sendOpening(open(file, '', text, 0));
+    },
+    answerLesson: (choice: string) => send(conductor.answerLesson(choice)),
+    /** Hands raised for an answer (an index). */
+    countHands: (answer: number, count: number) => {
+      store.setState(({ lesson, hands }) => ({ hands: (lesson?.answers ?? []).map((_, i) => (i === answer ? count : (hands[i] ?? 0))) }));
+    },
+    /** Lets the run answer the question that waits before a class. */
+    revealAnswer: () => {
+      const { hands } = store.getState();
+      const most = Math.max(0, ...hands);
+      // What most of a class think is what is explained to it.
+      send(conductor.answerLesson(most === 0 ? '' : `${hands.indexOf(most) + 1}`));
+    },
+    /** Lays lessons out for printing. */
+    showSheets: (names: readonly string[]) => {
+      store.setState({ printed: names, dialog: 'sheet' });
+    },
+    /** The address of a lesson of the course at a beat (an index). */
+    lessonLink: (name: string, beat: number) => `${env.addressWith('').replace(/#$/, '')}?lesson=${name}&beat=${beat + 1}`,
+    /** Goes on: after the last beat with the lesson that follows. */
+    nextBeat: () => {
+      const { lesson, lessonOpening } = store.getState();
+      if (lesson?.phase !== 'standing' || lessonOpening !== undefined) return;
+      const next = lesson.beat + 1 === lesson.beats ? nameAfter(lesson.name) : undefined;
+      if (next === undefined) send(conductor.nextBeat());
+      else openLesson(next, 0);
+    },
+    showWay: () => send(conductor.showWay()),
+    leaveLesson: () => send(conductor.leaveLesson()),
+    /** Opens or closes a panel while a lesson runs. */
+    setLessonPanel: (panel: LessonPanel, isOpen: boolean) => {
+      store.setState(({ lessonPanels }) => ({ lessonPanels: { ...lessonPanels, [panel]: isOpen } }));
+    },
+    /** The invitation to the course is not shown again. */
+    declineCourse: () => {
+      store.setState(({ course }) => ({ course: { ...course, declined: true } }));
+    },
+  };
+}

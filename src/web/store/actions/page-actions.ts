@@ -1,0 +1,166 @@
+/** Actions on the page itself: preferences, dialogs, notices, sharing, forgetting. */
+
+import type { MenuTarget, PageMode, PlaygroundState } from '#web/store/state.ts';
+import { FILE_BYTES_MAX, LOG_BYTES_MAX } from '#base/files/problem.ts';
+import type { Unopened } from '#protocol/shared-run.ts';
+import type { Tools } from '#web/store/actions/tools.ts';
+import { NO_PROGRESS, writeProgress } from '#web/store/saved/course-progress.ts';
+import { isProgressFile, joinProgress, readProgressFile } from '#web/store/saved/progress-file.ts';
+import { incidentActions } from '#web/store/actions/incident-actions.ts';
+import { historyActions } from '#web/store/actions/history-actions.ts';
+import { lessonActions } from '#web/store/actions/lesson-actions.ts';
+import { forgetPreferences, readPreferences, type Language, type Theme } from '#web/store/saved/preferences.ts';
+import { isSnapshot, snapshotActions } from '#web/store/actions/snapshot-actions.ts';
+import { viewOf } from '#web/store/shared-view.ts';
+import { FIRST_TABS } from '#web/store/terminal/terminal-tabs.ts';
+
+/** The page's own actions. */
+export function pageActions(tools: Tools) {
+  const { env, store, send, prefer } = tools;
+  const { openHistory, judgeAs, leaveHistory } = historyActions(tools);
+  const { openSnapshot, readSnapshot, leaveSnapshot } = snapshotActions(tools);
+  const { openLogs, addLogs, playFirst, leaveIncident } = incidentActions(tools);
+  const dismissNotice = (id: number): void => {
+    store.setState((state) => ({ notices: state.notices.filter((each) => each.id !== id) }));
+  };
+  const refuse = (name: string, reason: Unopened): void => {
+    store.setState({ unopened: { name, reason } });
+  };
+  /** Adds it to what is there, and shows the course. */
+  const openProgress = (name: string, text: string): void => {
+    const read = readProgressFile(text);
+    if (read.type === 'error') return refuse(name, { ...read, type: 'run' });
+    store.setState(({ course }) => ({ course: joinProgress(course, read), unopened: undefined, dialog: 'course' }));
+  };
+  const openFile = async (file: File): Promise<void> => {
+    if (await isSnapshot(file)) return openSnapshot(file);
+    if (file.size > FILE_BYTES_MAX) {
+      const max = file.size > LOG_BYTES_MAX ? LOG_BYTES_MAX : FILE_BYTES_MAX;
+      const reason: Unopened = { type: 'problem', problem: { type: 'too-large', max, unpacked: false } };
+      // Only logs are read that are larger.
+      return file.size > LOG_BYTES_MAX ? refuse(file.name, reason) : openLogs([file], reason);
+    }
+    const bytes = await file.arrayBuffer().catch(() => undefined);
+    if (bytes === undefined) return refuse(file.name, { type: 'unreadable' });
+    const text = new TextDecoder().decode(bytes);
+    if (isProgressFile(text)) return openProgress(file.name, text);
+    const answer = await env.conductor.openFile(file.name, new Uint8Array(bytes), store.getState().terminals.active);
+    const other = answer.type === 'error' && answer.reason.type === 'other' ? answer.reason.kind : undefined;
+    if (other === 'snapshot') openSnapshot(file);
+    else if (answer.type === 'lesson') lessonActions(tools).openLessonText(file.name, answer.text);
+    else if (other === 'history') openHistory(file.name, new Uint8Array(bytes));
+    else if (other === 'member-log') openLogs([file]);
+    // A log may be large unpacked, and have bytes that no other text has.
+    else if (answer.type === 'error' && answer.reason.type === 'problem' && answer.reason.problem.type !== 'empty')
+      openLogs([file], answer.reason);
+    else if (answer.type === 'error') refuse(file.name, answer.reason);
+    else store.setState({ unopened: undefined, dialog: undefined });
+  };
+  const openCopy = async (name: string, text: string): Promise<void> => {
+    const reason = await env.conductor.openCopy(text);
+    if (reason === undefined) store.setState({ unopened: undefined, dialog: undefined });
+    else refuse(name, reason);
+  };
+  return {
+    /** Begins a cluster with keys of a real one. @param name for messages */
+    openCopy: (name: string, text: string) => send(openCopy(name, text)),
+    judgeAs,
+    readSnapshot,
+    prefer,
+    dismissNotice,
+    /** Opens a menu at a place of the window, px. */
+    openMenu: (target: MenuTarget, x: number, y: number) => {
+      store.setState({ menu: { target, x, y } });
+    },
+    closeMenu: () => {
+      if (store.getState().menu !== undefined) store.setState({ menu: undefined });
+    },
+    /** A newer version of the site was found; false: the visitor has read it. */
+    setUpdateReady: (updateReady: boolean) => {
+      store.setState({ updateReady });
+    },
+    setLanguage: (language: Language) => {
+      store.setState({ language });
+      prefer({ language });
+    },
+    setMode: (mode: PageMode) => {
+      store.setState({ mode, dialog: undefined });
+    },
+    setTheme: (theme: Theme) => {
+      store.setState({ theme });
+      prefer({ theme });
+    },
+    /** A theme that the visitor has chosen stays. */
+    setSystemTheme: (theme: Theme) => {
+      store.setState(({ preferences }) => ({ theme: preferences.theme ?? theme }));
+    },
+    show: (dialog: PlaygroundState['dialog']) => {
+      if (dialog !== 'history') leaveHistory();
+      if (dialog !== 'snapshot') leaveSnapshot();
+      if (dialog !== 'incident') leaveIncident();
+      store.setState({ dialog, loadFailed: false });
+    },
+    /**
+     * The run up to now, as the address of a page that opens it and as text for a file. Rejects for a run that its
+     * commands alone do not lead to.
+     */
+    sharedRun: async (playing: boolean) => {
+      const { fragment, fragmentLength, file } = await env.conductor.share(viewOf(store.getState(), playing));
+      return { address: fragment === undefined ? undefined : env.addressWith(fragment), length: fragmentLength, file };
+    },
+    /** Opens what is shown in a page of its own. */
+    openWhole: () => {
+      const { frame } = store.getState();
+      const shared = env.conductor.share(viewOf(store.getState(), frame?.playing ?? false));
+      env.openTab(shared.then(({ fragment = '' }) => env.addressWith(fragment)));
+    },
+    /**
+     * Opens a file of the visitor's. What it is that cannot be opened, or what is wrong with it, is shown, and the
+     * present run goes on. Several are logs.
+     */
+    openFile: (...files: readonly File[]) => {
+      const [file, ...more] = files;
+      // One after another they come to the logs that are being looked at.
+      if (store.getState().dialog === 'incident') addLogs(files);
+      else if (more.length > 0) openLogs(files);
+      else if (file !== undefined) send(openFile(file));
+    },
+    /** Reads logs of further members with those that are shown. */
+    addLogs,
+    /**
+     * Opens the first of some scenarios that can be played; else the failure of the last one, and the present run goes
+     * on.
+     * @param toEnd shows its end, and time stands still
+     */
+    playFirst,
+    setLoadFailed: (loadFailed: boolean) => {
+      store.setState({ loadFailed });
+    },
+    setBadParameter: (badParameter: PlaygroundState['badParameter']) => {
+      store.setState({ badParameter });
+    },
+    dismissUnopened: () => {
+      store.setState({ unopened: undefined });
+    },
+    /** Opens the comparison of a branch with the present one. */
+    showComparison: (branch: number) => {
+      store.setState({ compared: branch, dialog: 'compare' });
+    },
+    compareBranches: (a: number, b: number) => env.conductor.compareBranches(a, b),
+    traceJson: () => env.conductor.traceJson(),
+    /** @param id of the notice that asked */
+    startOver: (id: number) => {
+      dismissNotice(id);
+      send(env.conductor.startOver());
+    },
+    copy: env.copy,
+    deleteStored: () => {
+      const preferences = readPreferences(undefined);
+      store.setState({ preferences, course: NO_PROGRESS, dialog: undefined, notices: [], requests: [], terminals: FIRST_TABS });
+      // After the change of state, which is itself stored.
+      forgetPreferences(env.storage);
+      writeProgress(env.storage, NO_PROGRESS);
+      send(Promise.all([env.conductor.deleteStored(), env.deleteSiteData?.()]));
+    },
+  };
+}

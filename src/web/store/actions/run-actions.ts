@@ -1,0 +1,86 @@
+/** Actions on the run: opening it, undo, branches, bookmarks, breakpoints, and what the page asks of it. */
+
+import { hostPortOf } from '#base/text/host-ports.ts';
+import type { BootOptions, Conductor, LogQuery, Update } from '#protocol/conductor.ts';
+import type { Tools } from '#web/store/actions/tools.ts';
+import { readView, type SharedLook } from '#web/store/shared-view.ts';
+import { withUpdate } from '#web/store/updates.ts';
+
+/** A run that was given away is looked at as the giver did. */
+function openLook({ exclusively, prefer, send }: Tools, { at, playing, takes, preferences }: SharedLook): void {
+  prefer(preferences);
+  if (at === undefined) return;
+  // One after the other: letting time run cancels a seek that is under way.
+  const arrive = async (conductor: Conductor): Promise<void> => {
+    await conductor.seek(at);
+    if (takes !== undefined) await conductor.takeOver(takes);
+    // A member is only asked while time runs. Not awaited, so that waiting commands follow before any time passes.
+    if (playing || takes !== undefined) send(conductor.play());
+  };
+  send(exclusively(arrive));
+}
+
+export function runActions(tools: Tools) {
+  const { env, store, clock, send, exclusively } = tools;
+  /** The fragment of the address that the page was opened with. */
+  let begunWith = '';
+  let onUpdate = (): void => undefined;
+  const receive = (update: Update): void => {
+    clock.anchor(update.frame, env.wall());
+    store.setState((state) => withUpdate(state, update));
+    if (update.opened !== undefined) openLook(tools, readView(update.opened));
+    onUpdate();
+  };
+  return {
+    receive,
+    /** The engine is gone, for this reason. */
+    fail: (reason: string) => store.setState({ phase: 'failed', failure: reason }),
+    open: (options: BootOptions) => {
+      begunWith = options.fragment;
+      const booted = env.conductor.boot({ ...options, newcomer: !store.getState().preferences.seen.includes('put') }, receive);
+      send(booted);
+      if (options.fragment === '') return;
+      // The first update has the link's moment.
+      const firstUpdate = new Promise<void>((resolve) => {
+        onUpdate = resolve;
+        booted.catch(resolve);
+      });
+      void exclusively(() => firstUpdate);
+    },
+    /** Opens the run that the page was opened with once more, or another new one. */
+    openAgain: () => {
+      store.setState({ selected: undefined });
+      // Without a link, or with one that cannot be read, the start is a new cluster.
+      send(env.conductor.openRun(begunWith).then(({ type }) => (type === 'error' ? env.conductor.newRun({}) : undefined)));
+    },
+    /** @param at what to look at there (virtual µs); undefined: its head */
+    goToBranch: (id: number, at?: number) => {
+      store.setState({ dialog: undefined });
+      send(exclusively((conductor) => conductor.switchBranch(id).then(() => (at === undefined ? undefined : conductor.seek(at)))));
+    },
+    renameBranch: (id: number, name: string) => send(env.conductor.renameBranch(id, name)),
+    deleteBranch: (id: number) => send(env.conductor.deleteBranch(id)),
+    /** Back to just before the last command; the branch that has it is kept. */
+    undo: () => send(env.conductor.undo()),
+    /** Goes back to a run whose place another has taken. */
+    bringBack: (id: number) => send(env.conductor.bringBack(id)),
+    /** Marks the instant that is shown. */
+    bookmark: (name: string) => {
+      const { frame } = store.getState();
+      if (frame !== undefined) send(env.conductor.bookmark(frame.now, name));
+    },
+    renameBookmark: (id: number, name: string) => send(env.conductor.renameBookmark(id, name)),
+    deleteBookmark: (id: number) => send(env.conductor.deleteBookmark(id)),
+    addBreakpoint: (condition: string) => env.conductor.addBreakpoint(condition),
+    removeBreakpoint: (id: number) => send(env.conductor.removeBreakpoint(id)),
+    enableBreakpoint: (id: number, enabled: boolean) => send(env.conductor.enableBreakpoint(id, enabled)),
+    logWindow: (query: LogQuery) => env.conductor.log(query),
+    /** Asks why, and what a run was like in detail; changes nothing. */
+    explainer: env.conductor,
+    /** Goes over to the page of a real cluster; undefined where no server asks one. */
+    attach: env.attach,
+    /** Returns the URL at which programs on this machine reach a member, if the page has client ports. */
+    hostUrlOf: (member: number): string | undefined =>
+      env.clientPort === undefined ? undefined : `http://127.0.0.1:${hostPortOf(member, env.clientPort)}`,
+  };
+}

@@ -1,0 +1,85 @@
+/** What the page keeps of its terminals. */
+import { describe, expect, it } from 'vitest';
+import {
+  BLOCK_LINES,
+  EMPTY_TERMINAL,
+  linesOf,
+  searchTyped,
+  TERMINAL_LINES_MAX,
+  transcriptText,
+  withOutput,
+} from '#web/store/terminal/terminal-history.ts';
+import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
+import { frame, testPlayground, update } from '#web/store/testing/test-playground.ts';
+
+describe('the terminal', () => {
+  it('runs a line, gives what is typed meanwhile to the program, and is free after its end', () => {
+    const { store, actions, sent } = testPlayground();
+    actions.receive(update());
+    actions.type('main', 'etcdctl watch a');
+    actions.type('main', 'x');
+    expect(sent).toEqual(['execute main etcdctl watch a', 'input main x\n false']);
+    actions.receive(update({ terminal: [{ type: 'exit', terminal: 'main', code: 130 }] }));
+    expect(screenOf(store.getState().terminals, 'main').busy).toBe(false);
+  });
+
+  it('runs pasted lines one after another', () => {
+    const { actions, sent } = testPlayground();
+    actions.receive(update());
+    actions.typeAll('main', ['etcdctl put a 1', 'etcdctl put b 2']);
+    expect(sent).toEqual(['execute main etcdctl put a 1']);
+    actions.receive(update({ terminal: [{ type: 'exit', terminal: 'main', code: 0 }] }));
+    expect(sent).toEqual(['execute main etcdctl put a 1', 'execute main etcdctl put b 2']);
+  });
+
+  it('joins output that arrives in pieces', () => {
+    const state = withOutput(withOutput(withOutput(EMPTY_TERMINAL, 'he', false), 'llo\nwor', false), 'ld\n', false);
+    expect(linesOf(state).map((line) => line.text)).toEqual(['hello', 'world']);
+  });
+
+  it('is bounded', () => {
+    const state = withOutput(EMPTY_TERMINAL, 'x\n'.repeat(TERMINAL_LINES_MAX + 50), false);
+    expect(linesOf(state).length).toBeLessThanOrEqual(TERMINAL_LINES_MAX);
+    expect(linesOf(state).length).toBeGreaterThan(TERMINAL_LINES_MAX - BLOCK_LINES);
+  });
+
+  it('leaves all blocks but the last as they are when a line comes', () => {
+    const before = withOutput(EMPTY_TERMINAL, 'x\n'.repeat(5 * BLOCK_LINES + 7), false);
+    const after = withOutput(before, 'y\n', false);
+    expect(after.blocks.slice(0, -1).every((block, i) => block === before.blocks[i])).toBe(true);
+    expect(linesOf(after).map((line) => line.id)).toEqual([...Array(5 * BLOCK_LINES + 8).keys()].map((i) => i + 1));
+  });
+
+  it('has tabs with screens of their own', () => {
+    const { store, actions, sent } = testPlayground();
+    actions.receive(update());
+    actions.openTerminal();
+    actions.receive(update());
+    const { active } = store.getState().terminals;
+    expect(active).toBe('terminal-2');
+    actions.type(active, 'etcdctl watch a');
+    actions.receive(update({ terminal: [{ type: 'output', terminal: active, stderr: false, text: 'PUT\n' }] }));
+    expect(transcriptText(screenOf(store.getState().terminals, active))).toBe('etcd-1 $ etcdctl watch a\nPUT');
+    expect(transcriptText(screenOf(store.getState().terminals, 'main'))).toBe('');
+    actions.closeTerminal(active);
+    expect(sent).toEqual(['execute terminal-2 etcdctl watch a', 'interrupt terminal-2']);
+    actions.closeTerminal('main');
+    expect(store.getState().terminals.tabs.map((tab) => tab.name)).toEqual(['main']);
+  });
+
+  it('finds typed lines from the newest back', () => {
+    const typed = ['etcdctl put a 1', 'play kill leader', 'etcdctl put b 2'];
+    expect(searchTyped(typed, 'put', 0)).toBe('etcdctl put b 2');
+    expect(searchTyped(typed, 'put', 1)).toBe('etcdctl put a 1');
+    expect(searchTyped(typed, 'put', 2)).toBeUndefined();
+    expect(searchTyped(typed, '', 0)).toBeUndefined();
+  });
+
+  it('leaves it to the page to ask for time for a click, until time runs', () => {
+    const { store, actions } = testPlayground();
+    actions.receive(update({ frame: frame({ playing: false }), terminal: [{ type: 'needs-time', terminal: 'page' }] }));
+    expect(store.getState().needsTime).toBe(true);
+    actions.receive(update({ frame: frame({ playing: true }) }));
+    expect(store.getState().needsTime).toBe(false);
+  });
+});

@@ -1,0 +1,84 @@
+/**
+ * The page's store and its actions. The conductor's updates come in through `receive`; everything else is something
+ * that the visitor did. A click that changes the cluster sends the line that it stands for.
+ */
+
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { DataSource } from '#protocol/data/data.ts';
+import { createActions, type Actions } from '#web/store/actions/actions.ts';
+import type { Environment, LessonFiles, Tools } from '#web/store/actions/tools.ts';
+import { simulatedSource } from '#web/store/actions/data-actions.ts';
+import { readProgress } from '#web/store/saved/course-progress.ts';
+import { languageFor, readPreferences } from '#web/store/saved/preferences.ts';
+import { syncWithStorage } from '#web/store/saved/sync.ts';
+import { followRelated } from '#web/store/actions/related-events.ts';
+import { queueCalls } from '#web/store/call-queue.ts';
+import { isLoadFailure } from '#web/store/load-failure.ts';
+import { firstState, type PlaygroundState } from '#web/store/state.ts';
+import { withClick } from '#web/store/terminal/terminal-tabs.ts';
+import { PAGE_TERMINAL } from '#web/store/updates.ts';
+import { createVirtualClock, type VirtualClock } from '#web/store/virtual-clock.ts';
+
+export interface Playground {
+  readonly store: StoreApi<PlaygroundState>;
+  readonly clock: VirtualClock;
+  readonly actions: Actions;
+  /** Where the data views read from. */
+  readonly source: DataSource;
+  /** Shows what another tab has stored. */
+  readonly readStorage: () => void;
+}
+
+function createTools(given: Environment): Tools {
+  const noteLoadFailure = (error: unknown): void => {
+    if (isLoadFailure(error)) store.setState({ loadFailed: true });
+  };
+  const { conductor, exclusively } = queueCalls(given.conductor, noteLoadFailure);
+  const text: LessonFiles['text'] = (name) => {
+    const loaded = given.lessons.text(name);
+    loaded.catch(noteLoadFailure);
+    return loaded;
+  };
+  const env = { ...given, conductor, lessons: { ...given.lessons, text } };
+  const preferences = readPreferences(env.storage);
+  const language = preferences.language ?? languageFor(env.languages);
+  const theme = preferences.theme ?? (env.prefersDark ? 'dark' : 'light');
+  const store = createStore<PlaygroundState>(() => firstState(preferences, readProgress(env.storage), language, theme));
+  const send = (call: Promise<unknown>): void => {
+    call.catch((error: unknown) => {
+      // A cluster that is running keeps running without the part that is missing.
+      if (isLoadFailure(error) && store.getState().phase === 'ready') store.setState({ loadFailed: true });
+      else store.setState({ phase: 'failed', failure: error instanceof Error ? error.message : String(error) });
+    });
+  };
+  return {
+    env,
+    store,
+    clock: createVirtualClock(),
+    send,
+    exclusively,
+    click: (line) => {
+      store.setState((state) => ({
+        lastCommand: { line, error: undefined },
+        terminals: withClick(state.terminals, line),
+      }));
+      send(env.conductor.execute(PAGE_TERMINAL, line));
+    },
+    prefer: (changed) => {
+      store.setState(({ mode, preferences: before }) => {
+        // A room sees one panel beside the stage: the one that was opened last, by whatever.
+        const replaces = mode === 'room' && (changed.rail === true || changed.terminal === true);
+        return { preferences: { ...before, ...(replaces ? { rail: false, terminal: false } : {}), ...changed } };
+      });
+    },
+  };
+}
+
+/** Makes the store and its actions over a conductor. Nothing happens until `actions.open`. */
+export function createPlayground(env: Environment): Playground {
+  const tools = createTools(env);
+  const { store, clock } = tools;
+  const readStorage = syncWithStorage(store, env.storage);
+  followRelated(tools);
+  return { store, clock, actions: createActions(tools), source: simulatedSource(tools.env.conductor), readStorage };
+}

@@ -1,0 +1,64 @@
+import { describe, expect, it } from 'vitest';
+
+import { memberLine } from '#analysis/reachability/answer-text.ts';
+import { judge } from '#analysis/reachability/judge.ts';
+import { presentDrawing, type PresentDrawing } from '#web/store/present-drawing.ts';
+import type { LogCell, MemberView } from '#protocol/frame.ts';
+import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
+
+const cells = (from: number, terms: readonly number[]): readonly LogCell[] =>
+  terms.map((term, i) => ({ index: from + i, term, kind: 'normal', label: '', committed: false, applied: false, stable: true }));
+
+/** @param logs terms from entry `from` on; the first member leads */
+function present(from: number, commit: number, logs: readonly (readonly number[])[]): PresentDrawing | undefined {
+  const members = logs.map((terms, i): MemberView => ({
+    ...PLAIN_MEMBER,
+    name: `m${i}`,
+    role: i === 0 ? 'leader' : 'follower',
+    term: terms.at(-1) ?? 0,
+    commit,
+  }));
+  return presentDrawing(members, { from, to: 99, members: logs.map((terms, i) => ({ name: `m${i}`, cells: cells(from, terms) })) });
+}
+
+describe('the running cluster as a drawing', () => {
+  it('has what the members do not share, in low terms', () => {
+    const shared = Array.from({ length: 30 }, () => 40);
+    const found = present(101, 131, [
+      [...shared, 41, 41],
+      [...shared, 41],
+      [...shared, 40],
+    ]);
+    expect(found).toMatchObject({ leftOut: 124, lower: 39 });
+    expect(found?.drawing.map(memberLine)).toEqual([
+      'm0 leader 2: 1 1 1 1 1 1 2* 2',
+      'm1 term 2: 1 1 1 1 1 1 2*',
+      'm2 term 1: 1 1 1 1 1 1 1*',
+    ]);
+  });
+
+  it('can happen, as far as it has', () => {
+    const found = present(1, 4, [
+      [1, 1, 2, 2],
+      [1, 1, 2, 2],
+      [1, 1, 1],
+    ]);
+    expect(found).toMatchObject({ leftOut: 0, lower: 0 });
+    expect(judge((found?.drawing ?? []).map((member, i) => (i === 2 ? { ...member, committed: 2 } : member))).type).toBe('possible');
+  });
+
+  it('has the terms of all and who is dead, with what its disk has', () => {
+    const members: readonly MemberView[] = [
+      { ...PLAIN_MEMBER, name: 'm0', life: 'dead', role: 'leader', term: 5 },
+      { ...PLAIN_MEMBER, name: 'm1', life: 'frozen', role: 'leader', term: 7 },
+      { ...PLAIN_MEMBER, name: 'm2', life: 'crashed', term: 8 },
+    ];
+    const logs = [cells(1, [5, 5]).map((cell) => ({ ...cell, stable: cell.index < 2 })), cells(1, [5, 7]), cells(1, [5])];
+    const found = presentDrawing(members, { from: 1, to: 9, members: logs.map((all, i) => ({ name: `m${i}`, cells: all })) });
+    expect(found?.drawing.map(memberLine)).toEqual(['m0 term 1 dead: 1', 'm1 leader 3: 1 3', 'm2 term 4 dead: 1']);
+  });
+
+  it('is told to be too much where the logs differ by more than can be drawn', () => {
+    expect(present(1, 1, [Array.from({ length: 30 }, () => 1), [1]])).toBeUndefined();
+  });
+});

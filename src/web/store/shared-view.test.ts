@@ -1,0 +1,36 @@
+/** A link's look at a run. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { DEFAULT_PREFERENCES } from '#web/store/saved/preferences.ts';
+import { readView, viewOf } from '#web/store/shared-view.ts';
+import { NO_PROGRESS } from '#web/store/saved/course-progress.ts';
+import { firstState } from '#web/store/state.ts';
+
+describe('how a link looks at a run', () => {
+  it('comes back as it was given', () => {
+    const preferences = { ...DEFAULT_PREFERENCES, stage: 'time', rail: true, railTab: 'safety', terminal: true } as const;
+    const state = firstState(preferences, NO_PROGRESS, 'en', 'light');
+    expect(readView(viewOf(state, false))).toEqual({
+      at: 0,
+      playing: false,
+      takes: undefined,
+      preferences: { stage: 'time', rail: true, railTab: 'safety', terminal: true },
+    });
+  });
+
+  it('hands on the member that somebody decides for', () => {
+    const state = firstState(DEFAULT_PREFERENCES, NO_PROGRESS, 'en', 'light');
+    const takeover = { member: 'etcd-3', asked: undefined, answers: 0, last: undefined };
+    expect(readView(viewOf({ ...state, takeover }, true)).takes).toBe('etcd-3');
+  });
+
+  it('opens nothing that there is not, whatever a link says', () => {
+    fc.assert(
+      fc.property(fc.dictionary(fc.constantFrom('at', 'time', 'stage', 'panels', 'other'), fc.string({ maxLength: 100 })), (view) => {
+        const { at, preferences } = readView(view);
+        expect(at === undefined || Number.isSafeInteger(at)).toBe(true);
+        expect([undefined, 'ring', 'time']).toContain(preferences.stage);
+      }),
+    );
+  });
+});

@@ -1,0 +1,317 @@
+/** The page's state: what updates do to it, and which lines clicks send. */
+import fc from 'fast-check';
+import { describe, expect, it, vi } from 'vitest';
+import type { FeedItem } from '#protocol/feed.ts';
+import { quoteWord } from '#base/text/shell-quote.ts';
+import { partitionLine, requestLine } from '#web/store/command-lines.ts';
+import { languageFor, readPreferences } from '#web/store/saved/preferences.ts';
+import { FEED_MAX } from '#web/store/state.ts';
+import { keepUnchanged } from '#web/store/structural-share.ts';
+import { linesOf, outputText } from '#web/store/terminal/terminal-history.ts';
+import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
+import { createVirtualClock } from '#web/store/virtual-clock.ts';
+import { fact, frame, member, testPlayground, update, PATIENCE } from '#web/store/testing/test-playground.ts';
+
+describe('a run that was given away', () => {
+  it('is known as one until the visitor is back at the stored cluster', () => {
+    const { actions, store } = testPlayground();
+    const told = (storage: 'memory' | 'browser', opened?: Readonly<Record<string, string>>): boolean => {
+      const next = update();
+      actions.receive({ ...next, opened, frame: { ...next.frame, run: { ...next.frame.run, storage } } });
+      return store.getState().given;
+    };
+    expect([told('memory'), told('memory', {}), told('memory'), told('browser')]).toEqual([false, true, true, false]);
+  });
+
+  it('runs from its instant: time does not run before the page is there', async () => {
+    const { actions, conductor, sent } = testPlayground();
+    let arrive = (): void => undefined;
+    conductor.seek = (at) => {
+      sent.push(`seek ${at}`);
+      return new Promise((resolve) => (arrive = resolve));
+    };
+    actions.receive({ ...update(), opened: { at: '1150000', time: 'runs' } });
+    expect(sent).toEqual(['seek 1150000']);
+    arrive();
+    await vi.waitFor(() => expect(sent).toEqual(['seek 1150000', 'play']), PATIENCE);
+  });
+});
+
+describe('when it was decided', () => {
+  it('is found out beside the cluster, and no more once the question or the cluster is gone', async () => {
+    const ends: string[] = [];
+    const { actions, store, conductor } = testPlayground({
+      findDecision: (run, onProgress) => {
+        onProgress(0.5);
+        return { answer: new Promise(() => undefined), end: () => ends.push(run.outcome.type) };
+      },
+    });
+    actions.receive(update());
+    const asked = { type: 'leader', member: 'etcd-1', term: 2 } as const;
+    conductor.replayed = async () => ({ outcome: asked, spec: new Uint8Array(), base: undefined, until: 0 });
+    actions.askDecided(asked, 0);
+    await vi.waitFor(() => expect(store.getState().decided).toEqual({ asked, part: 0.5, answer: undefined }), PATIENCE);
+    actions.leaveDecided();
+    expect([store.getState().decided, ends]).toEqual([undefined, ['leader']]);
+    actions.askDecided(asked, 0);
+    await vi.waitFor(() => expect(store.getState().decided?.part).toBe(0.5), PATIENCE);
+    const next = update();
+    actions.receive({ ...next, frame: { ...next.frame, run: { ...next.frame.run, generation: next.frame.run.generation + 1 } } });
+    expect([store.getState().decided, ends]).toEqual([undefined, ['leader', 'leader']]);
+    conductor.replayed = async () => undefined;
+    actions.askDecided(asked, 0);
+    await vi.waitFor(() => expect(store.getState().decided?.answer).toEqual({ type: 'absent' }), PATIENCE);
+  });
+});
+
+describe('clicks', () => {
+  it('send the line that they stand for, and show it', () => {
+    const { store, actions, sent } = testPlayground();
+    actions.receive(update());
+    actions.toMember('kill', 'etcd-1');
+    actions.heal();
+    actions.newRun({ nodes: 5, seed: 7 });
+    expect(sent).toEqual(['execute page play kill etcd-1', 'execute page play heal', 'execute page play new --nodes 5 --seed 7']);
+    expect(store.getState().lastCommand?.line).toBe('play new --nodes 5 --seed 7');
+    expect(linesOf(screenOf(store.getState().terminals, 'main')).map((line) => [line.kind, line.text])).toContainEqual([
+      'click',
+      'play heal',
+    ]);
+  });
+
+  it('cut the network between the chosen members and the others', () => {
+    const { store, actions, sent } = testPlayground();
+    actions.receive(update());
+    actions.chooseSides();
+    actions.cut();
+    expect(sent).toEqual([]);
+    actions.pick('etcd-2');
+    actions.pick('etcd-1');
+    actions.pick('etcd-2');
+    actions.cut();
+    expect(sent).toEqual(['execute page play partition etcd-1 / etcd-2,etcd-3']);
+    expect(store.getState().choosing).toBeUndefined();
+  });
+
+  it('show what a refused line said', () => {
+    const { store, actions } = testPlayground();
+    actions.receive(update());
+    actions.toMember('restart', 'etcd-1');
+    actions.receive(update({ terminal: [{ type: 'output', terminal: 'page', stderr: true, text: 'etcd-1 is up\n' }] }));
+    expect(store.getState().lastCommand?.error).toBe('etcd-1 is up\n');
+  });
+
+  it('are no longer the last command once they are taken back', () => {
+    const { store, actions } = testPlayground();
+    actions.receive(update());
+    actions.toMember('kill', 'etcd-1');
+    actions.receive(update());
+    expect(store.getState().lastCommand?.line).toBe('play kill etcd-1');
+    actions.receive(update({ notices: [{ type: 'undone', left: 1, line: 'play kill etcd-1' }] }));
+    expect(store.getState().lastCommand).toBeUndefined();
+  });
+
+  it('of the request form go through the chosen member, each with its own output', () => {
+    const { store, actions, sent } = testPlayground();
+    actions.receive(update());
+    actions.request({ method: 'put', key: 'a', value: 'b c' }, 'etcd-2');
+    actions.request({ method: 'watch', key: 'a', prefix: true }, 'etcd-1');
+    expect(sent).toEqual([
+      "execute request-1 etcdctl --endpoints=127.0.0.1:2479 put a 'b c'",
+      'execute request-2 etcdctl watch --prefix a',
+    ]);
+    actions.receive(
+      update({
+        terminal: [
+          { type: 'output', terminal: 'request-1', stderr: false, text: 'OK\n' },
+          { type: 'exit', terminal: 'request-1', code: 0 },
+        ],
+      }),
+    );
+    const [put, watch] = store.getState().requests;
+    expect(put?.output.busy).toBe(false);
+    expect(put === undefined ? '' : outputText(put.output)).toBe('OK');
+    expect(watch?.output.busy).toBe(true);
+    actions.stopRequest(2);
+    expect(sent.at(-1)).toBe('interrupt request-2');
+  });
+
+  it('never needs more terminals than the conductor has', () => {
+    const { actions, sent } = testPlayground();
+    actions.receive(update());
+    for (let i = 0; i < 100; i++) actions.request({ method: 'get', key: String(i), prefix: false }, 'etcd-1');
+    expect(new Set(sent.map((line) => line.split(' ')[1])).size).toBeLessThanOrEqual(20);
+  });
+});
+
+describe('updates', () => {
+  it('keep a bounded feed, and begin anew with another run', () => {
+    const { store, actions } = testPlayground();
+    const many = Array.from({ length: FEED_MAX + 5 }, (_, seq) => fact(seq, { type: 'healed' }));
+    actions.receive(update());
+    actions.receive(update({ feed: many }));
+    expect(store.getState().feed).toHaveLength(FEED_MAX);
+    actions.receive(update({ frame: frame({ run: { ...frame().run, generation: 2 } }), feed: [fact(1, { type: 'frozen' })] }));
+    expect(store.getState().feed.map((each) => each.fact.type)).toEqual(['frozen']);
+  });
+
+  it('no longer say that the stored run is back when another one has taken its place', () => {
+    const { store, actions } = testPlayground();
+    actions.receive(update({ notices: [{ type: 'restored', now: 1000 }] }));
+    expect(store.getState().notices).toHaveLength(1);
+    actions.receive(update({ frame: frame({ run: { ...frame().run, generation: 2 } }) }));
+    expect(store.getState().notices).toEqual([]);
+  });
+
+  it('share what did not change, so that it is not drawn again', () => {
+    const { store, actions } = testPlayground();
+    actions.receive(update());
+    const before = store.getState().frame;
+    actions.receive(update({ frame: frame({ now: 2000, members: [{ ...member(1), term: 3 }, member(2), member(3)] }) }));
+    const after = store.getState().frame;
+    expect(after?.members).not.toBe(before?.members);
+    expect(after?.members[1]).toBe(before?.members[1]);
+    expect(after?.members[0]?.term).toBe(3);
+  });
+
+  it('remember what the visitor has seen', () => {
+    const { store, actions, stored } = testPlayground();
+    const put = { client: 'you', label: 'put a b' } as const;
+    actions.receive(update({ feed: [fact(1, { type: 'request', ...put })] }));
+    // What it shows is its way to the answer.
+    expect(store.getState().preferences.seen).toEqual([]);
+    const answered = fact(2, { type: 'answered', ...put, ok: true, error: '', revision: 2 });
+    actions.receive(update({ feed: [answered, fact(3, { type: 'killed', powerLoss: false })] }));
+    expect(store.getState().preferences.seen).toEqual(['put', 'kill']);
+    expect(
+      readPreferences({ getItem: (name) => stored.get(name) ?? null, setItem: () => undefined, removeItem: () => undefined }).seen,
+    ).toEqual(['put', 'kill']);
+  });
+
+  it('tell a put on the smaller side of a cut from another', () => {
+    const { store, actions } = testPlayground();
+    const put = (name: string): FeedItem => ({ ...fact(1, { type: 'request', client: 'you', label: 'put a b' }), member: name });
+    const cut = frame({ partition: [['etcd-1'], ['etcd-2', 'etcd-3']] });
+    actions.receive(update({ frame: cut, feed: [put('etcd-2')] }));
+    expect(store.getState().preferences.seen).toEqual([]);
+    actions.receive(update({ frame: cut, feed: [put('etcd-1')] }));
+    expect(store.getState().preferences.seen).toEqual(['minority']);
+  });
+
+  it('that fail are shown, not lost', async () => {
+    const { store, actions, conductor } = testPlayground();
+    conductor.play = () => Promise.reject(new Error('the engine is gone'));
+    actions.play();
+    await vi.waitFor(() => {
+      expect(store.getState()).toMatchObject({ phase: 'failed', failure: 'the engine is gone' });
+    }, PATIENCE);
+  });
+});
+
+describe('shared structure', () => {
+  it('equals the newer value, and is the older one where they are equal', () => {
+    fc.assert(
+      fc.property(fc.jsonValue(), fc.jsonValue(), (before, after) => {
+        expect(keepUnchanged(before, after)).toEqual(after);
+        expect(keepUnchanged(before, structuredClone(before))).toBe(before);
+      }),
+    );
+    // Found by the above, once in many runs: zeros of both signs, a name that every object seems to have, a name that
+    // holds nothing.
+    expect(keepUnchanged<readonly number[]>([0], [-0])).toEqual([-0]);
+    const proto = JSON.parse('{"__proto__":{"a":1}}') as unknown; // plain data
+    expect(keepUnchanged<unknown>({}, proto)).toEqual(proto);
+    expect(keepUnchanged<object>({ a: undefined }, { b: undefined })).toStrictEqual({ b: undefined });
+  });
+});
+
+describe('virtual time between frames', () => {
+  it('passes at the rate of the frame, and never past what it allows', () => {
+    const clock = createVirtualClock();
+    clock.anchor({ ...frame(), now: 1000, rate: 0.5, until: 3000 }, 10);
+    expect(clock.at(10)).toBe(1000);
+    expect(clock.at(12)).toBe(2000);
+    expect(clock.at(100)).toBe(3000);
+  });
+
+  it('never goes back while a run goes on, and starts over with another', () => {
+    const clock = createVirtualClock();
+    clock.anchor({ ...frame(), now: 1000, rate: 1, until: 9000 }, 0);
+    expect(clock.at(2)).toBe(3000);
+    clock.anchor({ ...frame(), now: 2500, rate: 1, until: 9000 }, 2);
+    expect(clock.at(2)).toBe(3000);
+    clock.anchor({ ...frame(), run: { ...frame().run, generation: 2 }, now: 0, rate: 1, until: 100 }, 3);
+    expect(clock.at(3)).toBe(0);
+  });
+
+  it('stands still while paused', () => {
+    const clock = createVirtualClock();
+    clock.anchor({ ...frame(), now: 1000, playing: false }, 0);
+    expect(clock.at(1000)).toBe(1000);
+    expect(clock.moves()).toBe(false);
+  });
+});
+
+describe('preferences', () => {
+  const read = (text: string | null) => readPreferences({ getItem: () => text, setItem: () => undefined, removeItem: () => undefined });
+
+  it('have defaults for whatever is missing or wrong', () => {
+    expect(read(null)).toEqual(read('{'));
+    expect(read('{"theme":"neon","log":1,"rail":"yes","seen":["put","fly"],"step":"leap"}')).toEqual({ ...read(null), seen: ['put'] });
+    expect(read('{"theme":"dark","language":"zh","rail":true,"railTab":"keys"}')).toMatchObject({
+      theme: 'dark',
+      language: 'zh',
+      rail: true,
+      railTab: 'data',
+    });
+    expect(read('{"railTab":"events"}').railTab).toBe('why');
+  });
+
+  it('take the first language that there is', () => {
+    expect(languageFor(['fr', 'zh-TW', 'en'])).toBe('zh');
+    expect(languageFor(['de'])).toBe('en');
+    expect(languageFor(['en-GB', 'zh'])).toBe('en');
+  });
+});
+
+describe('lines', () => {
+  it('quote what a shell would take apart', () => {
+    expect(['a', "it's", 'a b', ''].map(quoteWord)).toEqual(['a', `'it'\\''s'`, `'a b'`, `''`]);
+    expect(requestLine({ method: 'put', key: '-k', value: 'v' }, 'http://127.0.0.1:2379')).toBe('etcdctl put -- -k v');
+    expect(requestLine({ method: 'del', key: 'a', prefix: false }, 'http://127.0.0.1:2579')).toBe(
+      'etcdctl --endpoints=127.0.0.1:2579 del a',
+    );
+    expect(requestLine({ method: 'watch', key: '-k', prefix: true }, 'http://127.0.0.1:2379')).toBe(
+      'ETCDCTL_WATCH_KEY=-k etcdctl watch --prefix',
+    );
+    expect(partitionLine(['c', 'a'], ['a', 'b', 'c'])).toBe('play partition a,c / b');
+  });
+});
+
+describe('causes and effects', () => {
+  it('are those of the instant at which time stands, though that came while a question was under way', async () => {
+    const { store, actions, conductor } = testPlayground();
+    let asked = 0;
+    const answers: (() => void)[] = [];
+    conductor.related = async () => {
+      const effects = [++asked];
+      await new Promise<void>((resolve) => answers.push(resolve));
+      return { causes: [], effects, entries: [], instants: [] };
+    };
+    actions.receive(update({ frame: frame({ now: 1, playing: true }) }));
+    actions.select({ type: 'event', id: 5, at: 1 });
+    actions.receive(update({ frame: frame({ now: 2, playing: false }) }));
+    expect(asked).toBe(1);
+    answers.shift()?.();
+    await vi.waitFor(() => {
+      expect(asked).toBe(2);
+    }, PATIENCE);
+    answers.shift()?.();
+    await vi.waitFor(() => {
+      expect([...store.getState().related.effects]).toEqual([2]);
+    }, PATIENCE);
+    // A step shortly after it is the last that the page hears.
+    actions.receive(update({ frame: frame({ now: 3, playing: false }) }));
+    expect(asked).toBe(3);
+  });
+});

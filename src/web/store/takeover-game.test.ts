@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest';
+
+import { afterUpdate, FIRST_GAME, withPlayers } from '#web/store/takeover-game.ts';
+import type { TakeoverView } from '#protocol/takeover.ts';
+
+const told = (answers: number, isRight: boolean, member = 'etcd-3'): TakeoverView =>
+  ({ member, asked: undefined, answers, last: answers === 0 ? undefined : { isRight } }) as unknown as TakeoverView; // no more of it is read
+
+it('players answer in turns, and each is counted', () => {
+  let game = withPlayers(FIRST_GAME, 3);
+  const views = [told(0, false), told(1, true), told(1, true), told(2, false), told(3, true), told(4, true)];
+  for (const [i, view] of views.entries()) game = afterUpdate(game, views[i - 1], view);
+  expect(game.players.map(({ right, answers }) => [right, answers])).toEqual([
+    [2, 2],
+    [0, 1],
+    [1, 1],
+  ]);
+  expect(game.next).toBe(1);
+});
+
+it('another member begins anew with the same players, and fewer players leave the turn to one who is there', () => {
+  const named = {
+    ...withPlayers(FIRST_GAME, 2),
+    players: [
+      { name: 'Ada', right: 1, answers: 2 },
+      { name: 'Bo', right: 0, answers: 1 },
+    ],
+    next: 1,
+    isTold: true,
+  };
+  expect(afterUpdate(named, told(3, true), told(0, false, 'etcd-1'))).toMatchObject({
+    players: [
+      { name: 'Ada', answers: 0 },
+      { name: 'Bo', answers: 0 },
+    ],
+    next: 0,
+  });
+  expect(withPlayers(named, 1)).toMatchObject({ players: [{ name: 'Ada' }], next: 0 });
+  expect(withPlayers(named, 99).players).toHaveLength(5);
+});

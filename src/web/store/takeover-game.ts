@@ -1,0 +1,56 @@
+/** The game around a member that is taken over: how hard it is, who plays, whose turn it is, and how each has done. */
+
+import type { TakeoverView } from '#protocol/takeover.ts';
+
+/** `help`: each choice comes with what speaks for it. `free`: without. `clock`: without, and in wall time. */
+export const GRADES = ['help', 'free', 'clock'] as const;
+export type Grade = (typeof GRADES)[number];
+
+export const PLAYERS_MAX = 5;
+/** Wall time for one answer against the clock, ms. */
+export const CLOCK_MILLIS = 10_000;
+
+export interface Player {
+  /** Empty: it has only its number. */
+  readonly name: string;
+  readonly right: number;
+  readonly answers: number;
+}
+
+export interface TakeoverGame {
+  readonly grade: Grade;
+  readonly players: readonly Player[];
+  /** Index of the player who answers next. */
+  readonly next: number;
+  /** What became of the last answer is to be read before the next question is. Not against the clock. */
+  readonly isTold: boolean;
+}
+
+const NEW_PLAYER: Player = { name: '', right: 0, answers: 0 };
+
+export const FIRST_GAME: TakeoverGame = { grade: 'help', players: [NEW_PLAYER], next: 0, isTold: false };
+
+/** As many players as are wanted; who was there stays. */
+export function withPlayers(game: TakeoverGame, count: number): TakeoverGame {
+  const players = Array.from({ length: Math.min(PLAYERS_MAX, Math.max(1, count)) }, (_, i) => game.players[i] ?? NEW_PLAYER);
+  return { ...game, players, next: game.next % players.length };
+}
+
+/** The game after an answer was judged; another member begins it anew with the same players. */
+export function afterUpdate(game: TakeoverGame, before: TakeoverView | undefined, told: TakeoverView): TakeoverGame {
+  const isNew = before?.member !== told.member || told.answers < before.answers;
+  const known: TakeoverGame = isNew
+    ? { ...game, players: game.players.map(({ name }) => ({ ...NEW_PLAYER, name })), next: 0, isTold: false }
+    : game;
+  if (told.answers === (isNew ? 0 : before.answers)) return known;
+  const { players, next } = known;
+  const isRight = told.last?.isRight === true;
+  return {
+    ...known,
+    players: players.map((player, i) =>
+      i === next ? { ...player, right: player.right + (isRight ? 1 : 0), answers: player.answers + 1 } : player,
+    ),
+    next: (next + 1) % players.length,
+    isTold: game.grade !== 'clock',
+  };
+}

@@ -1,0 +1,135 @@
+/** For tests: the page's state over a conductor that only notes what it is asked. */
+import type { Environment } from '#web/store/actions/tools.ts';
+import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
+import type { Conductor, Update } from '#protocol/conductor.ts';
+import type { FeedItem } from '#protocol/feed.ts';
+import type { Frame, MemberView } from '#protocol/frame.ts';
+import { createPlayground, type Playground } from '#web/store/playground.ts';
+
+/** For `vi.waitFor`, ms: an action may load a module first, which a busy machine takes its time over. */
+export const PATIENCE = 60_000;
+
+export const member = (number: number): MemberView => ({
+  ...PLAIN_MEMBER,
+  name: `etcd-${number}`,
+  id: `${number}`,
+  number,
+  clientUrl: `http://127.0.0.1:${2279 + 100 * number}`,
+  commit: 4,
+  applied: 4,
+  lastIndex: 4,
+  lastTerm: 2,
+  log: { compactedTo: 0, bootstrapTo: 4, cells: [] },
+});
+
+export const frame = (changed: Partial<Frame> = {}): Frame => ({
+  run: {
+    engine: 'e',
+    profile: '3.5',
+    seed: 1,
+    nodes: 3,
+    generation: 1,
+    heartbeatMicros: 100_000,
+    electionMicros: 1_000_000,
+    storage: 'memory',
+    secondTab: false,
+  },
+  now: 1000,
+  rate: 1,
+  until: 5000,
+  playing: true,
+  pace: { type: 'adaptive' },
+  members: [member(1), member(2), member(3)],
+  clients: [],
+  messages: [],
+  crowd: [],
+  links: [],
+  partition: [],
+  headline: { type: 'leader', leader: 'etcd-1', term: 2, commit: 4, stale: [] },
+  safe: true,
+  safety: [],
+  head: 1000,
+  looking: false,
+  since: 0,
+  ...changed,
+});
+
+export const update = (changed: Partial<Update> = {}): Update => ({
+  frame: frame(),
+  feed: [],
+  tape: undefined,
+  feedReset: false,
+  branches: undefined,
+  bookmarks: undefined,
+  breakpoints: undefined,
+  stopped: undefined,
+  opened: undefined,
+  lesson: undefined,
+  takeover: undefined,
+  terminal: [],
+  notices: [],
+  ...changed,
+});
+export const fact = (seq: number, item: FeedItem['fact']): FeedItem => ({
+  seq,
+  id: seq,
+  cause: 0,
+  at: 0,
+  member: 'etcd-1',
+  term: 2,
+  fact: item,
+});
+
+type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+
+export interface TestPlayground extends Playground {
+  readonly sent: string[];
+  readonly stored: Map<string, string>;
+  readonly conductor: Mutable<Conductor>;
+}
+
+export function testPlayground({
+  stored = new Map<string, string>(),
+  ...env
+}: Partial<Environment> & { readonly stored?: Map<string, string> } = {}): TestPlayground {
+  const sent: string[] = [];
+  const note =
+    (name: string) =>
+    async (...args: readonly unknown[]): Promise<void> => {
+      const said = args.filter((arg) => typeof arg !== 'function').map((arg) => (typeof arg === 'string' ? arg : JSON.stringify(arg)));
+      sent.push([name, ...said].join(' '));
+    };
+  const answers: Partial<Mutable<Conductor>> = {
+    complete: async () => ({ from: 0, words: [] }),
+    cleanPaste: async (text) => [text],
+    openCopy: async () => undefined,
+    openRun: async () => ({ type: 'ok' }),
+  };
+  // Every other call is only noted.
+  const conductor = new Proxy(answers, {
+    get: (known, name): unknown => Reflect.get(known, name) ?? note(String(name)),
+  }) as Mutable<Conductor>; // the proxy has all of it
+  const storage = {
+    getItem: (name: string) => stored.get(name) ?? null,
+    setItem: (name: string, value: string) => void stored.set(name, value),
+    removeItem: (name: string) => void stored.delete(name),
+  };
+  const playground = createPlayground({
+    conductor,
+    storage,
+    languages: ['en'],
+    prefersDark: false,
+    readSnapshot: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
+    judgeHistory: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
+    judgeDrawing: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
+    findDecision: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
+    readIncident: () => ({ answer: new Promise(() => undefined), end: () => undefined }),
+    lessons: { names: ['01-one', '02-two'], text: async (name) => (name === '02-two' ? 'lesson: Two' : undefined) },
+    wall: () => 0,
+    copy: async () => true,
+    addressWith: (fragment) => `https://example.org/#${fragment}`,
+    openTab: () => undefined,
+    ...env,
+  });
+  return { ...playground, sent, stored, conductor };
+}
