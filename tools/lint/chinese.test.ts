@@ -8,8 +8,8 @@ const under = (folder: string, name: RegExp): readonly string[] =>
     .filter((path) => name.test(path))
     .map((path) => `${folder}/${path}`);
 
-const CATALOGUES = under('src/web/i18n', /chinese[\w-]*\.ts$/);
-const LESSONS = under('src/runtime/lessons', /\.play$/);
+const CATALOGUES = [...under('src/web/i18n/zh-CN', /\.ts$/), 'src/analysis/incident/messages/zh.ts'];
+const LESSONS = under('content', /\.play$/);
 const LINES = [...CATALOGUES, ...LESSONS, 'docs/README.zh-CN.md'].flatMap((path) =>
   readFileSync(new URL(path, ROOT), 'utf8')
     .split('\n')

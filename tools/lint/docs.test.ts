@@ -18,7 +18,7 @@ describe.each(DOCUMENTS)('%s', (document) => {
   const text = read(document);
 
   it('names only paths that exist', () => {
-    const paths = all(text, /`((?:src|tools|e2e|docs|public|testdata)\/[^`\s]*?)\/?`/g).map((path) => new URL(path, ROOT));
+    const paths = all(text, /`((?:src|content|tools|e2e|docs|public|testdata)\/[^`\s]*?)\/?`/g).map((path) => new URL(path, ROOT));
     const links = all(text, /\]\(((?!https?:)[^)#]+)\)/g).map((path) => new URL(path, new URL(document, ROOT)));
     expect([...paths, ...links].filter((path) => !existsSync(path)).map(String)).toEqual([]);
   });

@@ -1,6 +1,9 @@
-/** docs/folders.md, the compiler's project references and the folders of src must say the same about the layers. */
+/** Checks that the imports in `src` follow the architecture that the documentation describes. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { nonEmpty } from '#base/testing/non-empty.ts';
+import { DETERMINISTIC_MODULES, moduleOf, MODULES } from '../modules.mjs';
 
 const ROOT = new URL('../../', import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, ROOT), 'utf8');
@@ -11,107 +14,122 @@ interface TsConfig {
 }
 
 const tsconfig = (path: string): TsConfig => JSON.parse(read(path)) as TsConfig;
-const nameOf = (reference: { readonly path: string }): string => reference.path.split('/').at(-1) ?? '';
+const referencesOf = (name: string): readonly string[] =>
+  tsconfig(`src/${name}/tsconfig.json`).references.map(({ path }) => posix.join(name, path));
+const groupOf = (path: string): string => path.split('/')[0] ?? '';
 
-const folders = readdirSync(new URL('src', ROOT), { withFileTypes: true })
-  .filter((entry) => entry.isDirectory())
-  .map((entry) => entry.name)
-  .sort();
+const FILES = readdirSync(new URL('src', ROOT), { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));
 
-/** Layer → layers that it may import, by the table under "Layers". */
-function documented(): Map<string, readonly string[]> {
-  const rows = [...read('docs/folders.md').matchAll(/^\| `([a-z0-9]+)` \| [^|]+ \| ([^|]+) \|$/gm)];
-  return new Map(rows.map((row) => [row[1] ?? '', row[2] === 'nothing' ? [] : (row[2] ?? '').split(', ')]));
-}
+/** The static imports of each file other than tests. Test helpers are included. */
+const IMPORTS = new Map(
+  FILES.filter((path) => /(?<!\.test)\.tsx?$/.test(path)).map((path) => [
+    path,
+    [...read(`src/${path}`).matchAll(/^(?:import|} from) [^'\n]*'#([^']+)'/gm)].map((found) => found[1] ?? ''),
+  ]),
+);
 
-/** The files of src without tests, and what each imports of it. */
-function sources(): Map<string, readonly string[]> {
-  const files = readdirSync(new URL('src', ROOT), { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));
-  const own = files.filter((path) => /\.tsx?$/.test(path) && !/\.test\.|\/testing\//.test(path));
-  return new Map(
-    own.map((path) => [path, [...read(`src/${path}`).matchAll(/^(?:import|} from) .*?'#([^']+)'/gm)].map((found) => found[1] ?? '')]),
-  );
-}
+/** The groups that each group may import, according to the table in the architecture guide. */
+const GROUPS = new Map(
+  [...read('docs/ARCHITECTURE.md').matchAll(/^\| `([a-z]+)` \| [^|]+ \| ([^|]+) \|$/gm)].map(([, group = '', imports = '']) => [
+    group,
+    imports === 'nothing' ? [] : imports.split(', '),
+  ]),
+);
 
-/** A way from something back to itself; undefined if there is none. */
-function circleIn(graph: ReadonlyMap<string, Iterable<string>>): readonly string[] | undefined {
+function findCycle(graph: ReadonlyMap<string, Iterable<string>>): readonly string[] | undefined {
   const done = new Set<string>();
-  const from = (node: string, way: readonly string[]): readonly string[] | undefined => {
-    if (way.includes(node)) return [...way.slice(way.indexOf(node)), node];
+  const visit = (node: string, path: readonly string[]): readonly string[] | undefined => {
+    if (path.includes(node)) return [...path.slice(path.indexOf(node)), node];
     if (done.has(node)) return undefined;
     for (const next of graph.get(node) ?? []) {
-      const circle = from(next, [...way, node]);
-      if (circle !== undefined) return circle;
+      const cycle = visit(next, [...path, node]);
+      if (cycle !== undefined) return cycle;
     }
     done.add(node);
     return undefined;
   };
   for (const node of graph.keys()) {
-    const circle = from(node, []);
-    if (circle !== undefined) return circle;
+    const cycle = visit(node, []);
+    if (cycle !== undefined) return cycle;
   }
   return undefined;
 }
 
-/** `layer/folder`; a file of the layer itself may import all of them, and they may import it. */
-const folderOf = (path: string): string | undefined => /^[^/]+\/[^/]+(?=\/)/.exec(path)?.[0];
+/**
+ * Returns the module's subfolder that contains a file. Files in the module's root and test helpers may import in either
+ * direction. A feature's drawings count as a separate folder.
+ */
+function subfolderOf(path: string): string | undefined {
+  const name = moduleOf(path) ?? '';
+  const [folder, ...rest] = path.slice(name.length + 1).split('/');
+  if (rest.length === 0 || path.includes('/testing/')) return undefined;
+  return /^.*\/drawing(?=\/)/.exec(path)?.[0] ?? `${name}/${folder}`;
+}
 
-describe('the files of a layer', () => {
-  const files = sources();
-
-  it('import each other one way', () => {
-    expect(files.size).toBeGreaterThan(500);
-    expect(circleIn(files)).toBeUndefined();
+describe('imports', () => {
+  it('form no cycle between files', () => {
+    expect(IMPORTS.size).toBeGreaterThan(500);
+    expect(findCycle(IMPORTS)).toBeUndefined();
   });
 
-  it('lie in folders that import each other one way', () => {
+  it("form no cycle between a module's subfolders", () => {
     const folders = new Map<string, Set<string>>();
-    for (const [path, imports] of files) {
-      const folder = folderOf(path);
+    for (const [path, imports] of IMPORTS) {
+      const folder = subfolderOf(path);
       if (folder === undefined) continue;
       const known = folders.get(folder) ?? new Set<string>();
-      for (const other of imports.map(folderOf)) if (other !== undefined && other !== folder) known.add(other);
+      for (const other of imports.map(subfolderOf)) if (other !== undefined && other !== folder) known.add(other);
       folders.set(folder, known);
     }
-    expect(circleIn(folders)).toBeUndefined();
+    expect(findCycle(folders)).toBeUndefined();
   });
 });
 
-describe('the layers', () => {
-  it('stand in folders.md as the compiler holds them', () => {
-    const compiled = folders.map((name) => [name, tsconfig(`src/${name}/tsconfig.json`).references.map(nameOf)] as const);
-    expect(Object.fromEntries(documented())).toEqual(Object.fromEntries(compiled));
-  });
-
-  it('are all built by tsc -b, the tests after them', () => {
-    const all = tsconfig('tsconfig.json').references.map(nameOf);
-    expect(all.filter((name) => name !== 'tsconfig.test.json').sort()).toEqual(folders);
-    expect(all.at(-1)).toBe('tsconfig.test.json');
-  });
-
-  it('import only layers above them in the table, so there is no cycle', () => {
-    const seen = new Set<string>();
-    for (const [layer, imports] of documented()) {
-      expect(
-        imports.filter((name) => !seen.has(name)),
-        layer,
-      ).toEqual([]);
-      seen.add(layer);
+describe('the modules', () => {
+  it('follow the table of groups in the architecture guide', () => {
+    const actual = new Map(MODULES.map((name) => [groupOf(name), new Set<string>()]));
+    for (const name of MODULES) {
+      for (const group of referencesOf(name).map(groupOf)) if (group !== groupOf(name)) actual.get(groupOf(name))?.add(group);
     }
+    expect(actual).toEqual(new Map([...GROUPS].map(([group, imports]) => [group, new Set(imports)])));
+    expect(findCycle(GROUPS)).toBeUndefined();
   });
 
-  it('of the engine see no platform', () => {
-    const engine = [...documented().keys()];
-    for (const layer of engine.slice(0, engine.indexOf('checker') + 1)) {
-      const options = tsconfig(`src/${layer}/tsconfig.json`).compilerOptions;
-      expect([options?.lib, options?.types], layer).toEqual([undefined, undefined]);
+  it('are all built by tsc -b, before the tests', () => {
+    const projects = FILES.filter((path) => path.endsWith('/tsconfig.json')).map((path) => posix.dirname(path));
+    expect(MODULES.toSorted()).toEqual(projects.sort());
+    expect([...IMPORTS.keys()].filter((path) => moduleOf(path) === undefined)).toEqual([]);
+    expect(tsconfig('tsconfig.json').references.at(-1)?.path).toBe('./src/tsconfig.test.json');
+  });
+
+  it('import only modules that are built earlier', () => {
+    for (const [index, name] of MODULES.entries())
+      expect(MODULES.slice(0, index), name).toEqual(expect.arrayContaining([...referencesOf(name)]));
+  });
+
+  it('of the engine compile without DOM or Node types', () => {
+    for (const name of nonEmpty(DETERMINISTIC_MODULES, 'engine modules')) {
+      const options = tsconfig(`src/${name}/tsconfig.json`).compilerOptions;
+      expect([options?.lib, options?.types], name).toEqual([undefined, undefined]);
     }
     expect(tsconfig('src/tsconfig.base.json').compilerOptions).toMatchObject({ lib: ['es2023'], types: [] });
   });
 
-  it('keep the page away from the engine', () => {
-    for (const layer of ['ui', 'store', 'viz', 'words', 'view']) {
-      expect(documented().get(layer), layer).not.toEqual(expect.arrayContaining([expect.stringMatching(/^(sim|host|etcd|raft)$/)]));
-    }
+  it('keep the engine out of the UI, and the store out of drawings', () => {
+    const allowed = /^(?:base(?:\/files)?|protocol|analysis\/(?:incident|reachability)|web\/.*)$/;
+    const ui = [
+      ...MODULES.filter((name) => name.startsWith('web/') && name !== 'web/app'),
+      'protocol',
+      'analysis/incident',
+      'analysis/reachability',
+    ];
+    expect(ui.flatMap(referencesOf).filter((name) => !allowed.test(name))).toEqual([]);
+
+    const drawings = nonEmpty(
+      [...IMPORTS].filter(([path]) => path.includes('/drawing/')),
+      'drawings',
+    );
+    const isStateful = (path: string): boolean => path.startsWith('web/') && !/\/(?:drawing|i18n)\//.test(path);
+    expect(drawings.filter(([, imports]) => imports.some(isStateful))).toEqual([]);
   });
 });

@@ -2,25 +2,18 @@
  * The linter is shown code that the project forbids; what it does not report here, it would not report in the project.
  */
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nonEmpty } from '#base/testing/non-empty.ts';
+import { DETERMINISTIC_MODULES } from '../modules.mjs';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
 /** A file, its contents, and the rule that must report it. */
 type Violation = readonly [path: string, code: string, rule: string];
-
-const { references } = JSON.parse(readFileSync(join(ROOT, 'tsconfig.json'), 'utf8')) as {
-  readonly references: readonly { readonly path: string }[];
-};
-const LAYERS = references.map(({ path }) => basename(path));
-/** Read from the build order, so that a new engine layer fails this test until the lint covers it. */
-const ENGINE_LAYERS = nonEmpty(LAYERS.slice(0, LAYERS.indexOf('checker') + 1), 'engine layers');
-const DETERMINISTIC_LAYERS = [...ENGINE_LAYERS, 'incident', 'history', 'lesson'];
 
 const NONDETERMINISTIC: readonly Violation[] = [
   ['clock.ts', 'export const now = (): number => Date.now();', 'eslint(no-restricted-globals)'],
@@ -30,7 +23,10 @@ const NONDETERMINISTIC: readonly Violation[] = [
 ];
 
 const FORBIDDEN: readonly Violation[] = [
-  ...DETERMINISTIC_LAYERS.flatMap((layer) => NONDETERMINISTIC.map(([file, code, rule]) => [`src/${layer}/${file}`, code, rule] as const)),
+  ...nonEmpty(DETERMINISTIC_MODULES, 'engine modules').flatMap((layer) =>
+    NONDETERMINISTIC.map(([file, code, rule]) => [`src/${layer}/${file}`, code, rule] as const),
+  ),
+  ['src/web/features/log/drawing/clock.ts', 'export const now = (): number => Date.now();', 'eslint(no-restricted-globals)'],
   ['src/sim/say.ts', "console.log('x');", 'eslint(no-console)'],
   ['src/etcd/raft/any.ts', 'export const x: any = 1;', 'typescript(no-explicit-any)'],
   ['src/etcd/raft/bang.ts', 'export const first = (a: number[]): number => a[0]!;', 'typescript(no-non-null-assertion)'],

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-const FILES = ['src', 'e2e', 'tools', 'docs', 'public'].flatMap((top) =>
+const FILES = ['src', 'content', 'e2e', 'tools', 'docs', 'public'].flatMap((top) =>
   readdirSync(join(ROOT, top), { recursive: true, encoding: 'utf8' }).map((path) => `${top}/${path.replaceAll('\\', '/')}`),
 );
 const SOURCES = FILES.filter((path) => /\.(?:tsx?|mjs)$/.test(path)).map((path) => ({

@@ -6,14 +6,14 @@ import { expect, it } from 'vitest';
 const ROOT = new URL('../../', import.meta.url);
 const FILES = [
   ...readdirSync(ROOT),
-  ...['src', 'e2e', 'tools', 'docs'].flatMap((top) =>
+  ...['src', 'content', 'e2e', 'tools', 'docs'].flatMap((top) =>
     readdirSync(new URL(top, ROOT), { recursive: true, encoding: 'utf8' }).map((path) => `${top}/${path.replaceAll('\\', '/')}`),
   ),
 ];
 const CODE = FILES.filter((path) => /\.(?:tsx?|mjs|css)$/.test(path) && !path.startsWith('src/etcd/api/gen/'));
 const read = (path: string) => readFileSync(new URL(path, ROOT), 'utf8');
 
-it('a folder holds at most 20 files of code', () => {
+it('a folder holds at most 20 code files', () => {
   const counts = new Map<string, number>();
   for (const folder of CODE.map((path) => posix.dirname(path))) counts.set(folder, (counts.get(folder) ?? 0) + 1);
   expect([...counts].filter(([, count]) => count > 20)).toEqual([]);

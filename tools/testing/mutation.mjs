@@ -9,6 +9,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
+import { moduleOf } from '../modules.mjs';
 import { ROOT } from '../setup.mjs';
 
 /** Characters of a report's name; file systems take 255 bytes with the ending. */
@@ -18,8 +19,8 @@ const USAGE = 'usage: npm run mutation -- PATH…, such as src/etcd/raft/members
 
 /** The layer's folder of a path under src; undefined if there is no such path. */
 function layerOf(path) {
-  const [top, layer] = path.split('/');
-  return top === 'src' && layer !== undefined && existsSync(join(ROOT, path)) ? `src/${layer}` : undefined;
+  const layer = path.startsWith('src/') && existsSync(join(ROOT, path)) ? (moduleOf(path.slice(4)) ?? path.slice(4)) : undefined;
+  return layer && `src/${layer}`;
 }
 
 /** Folders whose tests a layer is held to besides its own: the scripts of the Raft core are its tests too. */

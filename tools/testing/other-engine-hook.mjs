@@ -4,7 +4,7 @@
  */
 
 const REPLACED = ['#base/prng.ts', '#sim/run/engine-version.ts'];
-const STAND_IN = 'host/testing/other-engine.ts';
+const STAND_IN = 'runtime/testing/other-engine.ts';
 
 /** What is imported instead; undefined for all other imports. */
 export const standInFor = (specifier, importer = '') =>

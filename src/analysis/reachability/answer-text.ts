@@ -3,15 +3,6 @@
 import { lastTermOf, type Drawing, type DrawnMember } from '#analysis/reachability/drawing.ts';
 import type { Breach, Place } from '#analysis/reachability/rules.ts';
 
-/** What is said of a file. */
-export interface PossibleState {
-  /** Of one that could not be read, what is wrong with it. */
-  readonly problem: string | undefined;
-  /** The verdict is the last line. */
-  readonly lines: readonly string[];
-  readonly code: number;
-}
-
 /** A member's line, as it is read. */
 export function memberLine({ name, leads, term: own, isDead, log, committed }: DrawnMember): string {
   const entries = log?.map((term, i) => `${term === 0 ? '_' : term}${i + 1 === committed ? '*' : ''}`) ?? ['?'];

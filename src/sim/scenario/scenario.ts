@@ -9,7 +9,7 @@ import type { BrokenRule } from '#base/broken-rule.ts';
 import type { RunOptionsInput } from '#terminal/world-command.ts';
 import { simTime } from '#base/brand.ts';
 import { concatBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
-import type { PossibleState } from '#analysis/reachability/answer-text.ts';
+import type { PossibleState } from '#sim/shell/play-line.ts';
 import { driveSession, type NewRun } from '#sim/shell/drive.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';

@@ -9,7 +9,6 @@ import type { BreakAction, CertsSettings, WorldCommand } from '#terminal/world-c
 import type { Task } from '#terminal/shell/task.ts';
 import { simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { PossibleState } from '#analysis/reachability/answer-text.ts';
 import { readScript } from '#base/files/script.ts';
 import type { FileAnswer, PlainFileRequest } from '#terminal/file-request.ts';
 import { makeCerts } from '#sim/shell/certs-line.ts';
@@ -22,6 +21,15 @@ import type { BreakAnswer, JobWait } from '#sim/conditions/waits.ts';
 import { loadCommands } from '#sim/traffic/load-commands.ts';
 import { statusText } from '#sim/shell/status-text.ts';
 import type { World } from '#sim/world/world.ts';
+
+/** What is said of a file. */
+export interface PossibleState {
+  /** Of one that could not be read, what is wrong with it. */
+  readonly problem: string | undefined;
+  /** The verdict is the last line. */
+  readonly lines: readonly string[];
+  readonly code: number;
+}
 
 const FAILED = 1;
 const SYNTAX = 2;

@@ -16,11 +16,10 @@ import { Interrupted, Scheduler, type HostWait, type Task, type TaskGroup, type 
 import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import type { Plain } from '#base/plain.ts';
-import type { PossibleState } from '#analysis/reachability/answer-text.ts';
 import { endpointFirst } from '#sim/shell/at-node.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { absolute } from '#sim/files/process-files.ts';
-import { playLine } from '#sim/shell/play-line.ts';
+import { playLine, type PossibleState } from '#sim/shell/play-line.ts';
 import { memberProcesses } from '#sim/shell/server/member-processes.ts';
 import { ServerJobs } from '#sim/shell/server/server-jobs.ts';
 import { sessionFile } from '#sim/shell/session-files.ts';

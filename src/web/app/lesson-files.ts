@@ -3,7 +3,7 @@
 import type { LessonFiles } from '#web/store/actions/tools.ts';
 import { isOfCourse } from '#protocol/lesson.ts';
 
-const LOADERS = import.meta.glob<string>('../lesson/{lessons,scenarios,defects,defects/mended}/*.play', {
+const LOADERS = import.meta.glob<string>('../../../content/**/*.play', {
   query: '?raw',
   import: 'default',
 });

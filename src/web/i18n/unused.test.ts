@@ -8,7 +8,7 @@ const namesOf = (words: object): readonly string[] =>
 
 it('no sentence is kept that nothing names', () => {
   const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter(
-    (file) => /\.tsx?$/.test(file) && !/(english|chinese)[\w-]*\.ts$|unused\.test\.ts$/.test(file),
+    (file) => /\.tsx?$/.test(file) && !/\b(?:en|zh-CN)\b|unused\.test\.ts$/.test(file),
   );
   const written = new Set(files.flatMap((file) => readFileSync(`src/${file}`, 'utf8').match(/[\w-]+/g) ?? []));
   expect(namesOf(english).filter((name) => name.split(' ').some((part) => !written.has(part)))).toEqual([]);

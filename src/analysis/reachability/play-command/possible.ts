@@ -6,10 +6,11 @@
 import { problemText } from '#base/files/problem.ts';
 import { readText } from '#base/files/text.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { breachText, memberLine, type PossibleState } from '#analysis/reachability/answer-text.ts';
+import { breachText, memberLine } from '#analysis/reachability/answer-text.ts';
 import { judge, STEPS_MAX } from '#analysis/reachability/judge.ts';
 import { readDrawing } from '#analysis/reachability/read-drawing.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
+import type { PossibleState } from '#sim/shell/play-line.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 export const POSSIBLE_EXITS = { possible: 0, impossible: 1, 'not found': 2, unread: 2 } as const;

@@ -9,7 +9,8 @@ import { isTracked } from '#etcd/raft/membership/configuration.ts';
 import { decodeMessage, encodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { isStorageThread, type Message } from '#etcd/raft/message.ts';
 import { InvariantChecker } from '#etcd/raft/testing/invariants.ts';
-import { id, Network, type NetworkOptions, type Peer } from '#etcd/raft/testing/network.ts';
+import { id, Network, type NetworkOptions } from '#etcd/raft/testing/network.ts';
+import type { Peer } from '#etcd/raft/testing/peer.ts';
 
 export interface ChaosOptions extends NetworkOptions {
   readonly nodes: number;

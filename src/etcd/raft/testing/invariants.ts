@@ -8,7 +8,11 @@ import { logIndex, NO_NODE, type NodeId, type Term } from '#base/brand.ts';
 import { trackedIds } from '#etcd/raft/membership/configuration.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import type { RawNode } from '#etcd/raft/raw-node.ts';
-import type { Network, Peer } from '#etcd/raft/testing/network.ts';
+import type { Peer } from '#etcd/raft/testing/peer.ts';
+
+interface Network {
+  readonly peers: ReadonlyMap<NodeId, Peer>;
+}
 
 /** Watches a network: remembers what was once true for good. */
 export class InvariantChecker {

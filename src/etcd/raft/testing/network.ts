@@ -13,11 +13,12 @@ import type { Entry } from '#etcd/raft/log/entry.ts';
 import { NO_LIMIT } from '#etcd/raft/log/entry.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import { MemoryStorage } from '#etcd/raft/log/memory-storage.ts';
-import { isStorageThread, type Message, type MsgStorageAppend, type MsgStorageApply } from '#etcd/raft/message.ts';
+import { isStorageThread, type Message, type MsgStorageAppend } from '#etcd/raft/message.ts';
 import { RawNode } from '#etcd/raft/raw-node.ts';
 import { InvariantChecker } from '#etcd/raft/testing/invariants.ts';
+import type { Peer } from '#etcd/raft/testing/peer.ts';
 import type { RaftConfig } from '#etcd/raft/start.ts';
-import type { ConfState, ReadState, Snapshot } from '#etcd/raft/state.ts';
+import type { ConfState, Snapshot } from '#etcd/raft/state.ts';
 
 /** The id of a number. */
 export const id = (n: number): NodeId => nodeId(BigInt(n));
@@ -30,21 +31,6 @@ export type NetworkOptions = Partial<Omit<RaftConfig, 'id' | 'storage' | 'prng' 
   readonly index?: number;
   readonly seed?: number;
 };
-
-export interface Peer {
-  readonly id: NodeId;
-  node: RawNode;
-  storage: MemoryStorage;
-  readonly events: RaftEvent[];
-  /** Data of applied normal entries, in order, without empty ones. */
-  readonly applied: string[];
-  appliedEntries: Entry[];
-  readonly reads: ReadState[];
-  confState: ConfState;
-  readonly appendWork: MsgStorageAppend[];
-  readonly applyWork: MsgStorageApply[];
-  isDown: boolean;
-}
 
 /** Readys and deliveries of one {@link Network.settle} before it is taken for endless. */
 const STEPS_MAX = 20_000;

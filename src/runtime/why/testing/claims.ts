@@ -1,19 +1,12 @@
 /** Each kind of reason with what checks it against the run. A kind that has none does not compile. */
 
+import type { Claims, Kind } from '#runtime/why/testing/claim.ts';
 import { ELECTION_CLAIMS } from '#runtime/why/testing/election-claims.ts';
 import { holdsOfFeed } from '#runtime/why/testing/feed-claims.ts';
 import { LOG_CLAIMS } from '#runtime/why/testing/log-claims.ts';
 import type { Moment } from '#runtime/why/testing/moment.ts';
 import { NETWORK_CLAIMS, REQUEST_CLAIMS } from '#runtime/why/testing/request-claims.ts';
 import type { WhyFact } from '#protocol/why/why.ts';
-
-type Kind = WhyFact['type'];
-/**
- * Written from what the words say. The moment is that of which the reason speaks, its event that which the reason
- * names.
- */
-type Check<K extends Kind> = (fact: Extract<WhyFact, { readonly type: K }>, moment: Moment) => boolean | Promise<boolean>;
-export type Claims<K extends Kind> = { readonly [T in K]: Check<T> };
 
 const CLAIMS: Claims<Kind> = {
   happened: ({ item }, moment) => holdsOfFeed(item, moment),

@@ -1,7 +1,7 @@
 /** What the reasons about elections say, held against the run. */
 
 import { slotOf, upTo, type Still } from '#runtime/why/testing/witness.ts';
-import type { Claims } from '#runtime/why/testing/claims.ts';
+import type { Claims } from '#runtime/why/testing/claim.ts';
 import type { Journey, Moment } from '#runtime/why/testing/moment.ts';
 import type { LogPosition, SilenceReason } from '#protocol/why/why.ts';
 

@@ -1,6 +1,6 @@
 /** What the reasons about logs and commits say, held against the run. */
 
-import type { Claims } from '#runtime/why/testing/claims.ts';
+import type { Claims } from '#runtime/why/testing/claim.ts';
 import { isSilent } from '#runtime/why/testing/election-claims.ts';
 import type { Moment } from '#runtime/why/testing/moment.ts';
 import type { Told } from '#runtime/why/testing/witness.ts';

@@ -2,7 +2,7 @@
 
 import type { KeysAnswer, LeasesAnswer } from '#etcd/server/contract/inspection.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
-import type { Claims } from '#runtime/why/testing/claims.ts';
+import type { Claims } from '#runtime/why/testing/claim.ts';
 import { isSilent } from '#runtime/why/testing/election-claims.ts';
 import type { Moment } from '#runtime/why/testing/moment.ts';
 import { slotOf, type Told } from '#runtime/why/testing/witness.ts';
