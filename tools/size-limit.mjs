@@ -24,9 +24,9 @@ function withImports(path, found = new Set()) {
   return found;
 }
 const named = (...names) => workers.filter((path) => names.some((name) => path.includes(`${name}-`)));
-const [conductor, ...later] = withImports(named('conductor-thread')[0] ?? '');
+const [controller, ...later] = withImports(named('conductor-thread')[0] ?? '');
 const beside = named('conductor-worker', 'node-worker', 'member-thread').flatMap((path) => [...withImports(path)]);
-const ofCluster = conductor === undefined ? [] : [conductor, ...beside];
+const ofCluster = controller === undefined ? [] : [controller, ...beside];
 const others = workers.filter((path) => !ofCluster.includes(path));
 
 /** size-limit takes glob patterns relative to this file, and those cannot contain Windows separators. */

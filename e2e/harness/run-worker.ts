@@ -2,21 +2,22 @@
 import { benchLoad, type LoadBench } from '#runtime/workers/bench-load.ts';
 import { playContract, type ContractReport } from '#runtime/workers/contract.ts';
 import { inWorkers } from '#runtime/testing/in-workers.ts';
-import { Members } from '#runtime/workers/members.ts';
-import type { NodeHost } from '#sim/state/node-host.ts';
+import { WorkerMemberHost } from '#runtime/workers/members.ts';
+import type { MemberHost } from '#sim/state/node-host.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenario } from '#sim/scenario/scenario.ts';
-import type { Demand, Supply } from '#sim/hosts/demands.ts';
+import type { DriverRequest, DriverResponse } from '#sim/hosts/demands.ts';
 import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
 import type { HarnessAnswer, HarnessRequest, ScenarioAnswer } from './requests.ts';
 
 const environment = browserEnvironment(new AbortController().signal);
 
-const createHost = (): NodeHost => inWorkers(new Members(environment), () => new Promise((resolve) => environment.after(10, resolve)));
+const createHost = (): MemberHost =>
+  inWorkers(new WorkerMemberHost(environment), () => new Promise((resolve) => environment.after(10, resolve)));
 
 /** Members of one instant work in parallel; their results are taken in the order of the members. */
-async function supplyFor(demand: Demand, host: NodeHost): Promise<Supply> {
+async function supplyFor(demand: DriverRequest, host: MemberHost): Promise<DriverResponse> {
   switch (demand.type) {
     case 'reset':
       await host.dispose();
@@ -47,10 +48,10 @@ async function playFile(text: string): Promise<ScenarioAnswer> {
   });
   let next = steps.next();
   while (next.done !== true) next = steps.next(await supplyFor(next.value, host));
-  const { world, failure } = next.value;
+  const { sim, failure } = next.value;
   await host.dispose();
   return {
-    hash: world.traceHash().hash,
+    hash: sim.traceHash().hash,
     output,
     failure: failure === undefined ? undefined : `${failure.line}: ${failure.text}: ${failure.message}`,
   };
@@ -61,7 +62,11 @@ function answer(request: HarnessRequest): Promise<ScenarioAnswer | LoadBench | r
     case 'scenario':
       return playFile(request.text);
     case 'load':
-      return benchLoad(request.options, () => Promise.resolve(request.workers ? createHost() : new Members(environment)), environment.now);
+      return benchLoad(
+        request.options,
+        () => Promise.resolve(request.workers ? createHost() : new WorkerMemberHost(environment)),
+        environment.now,
+      );
     case 'contract':
       return playContract(() => Promise.resolve(createHost()));
   }

@@ -17,7 +17,7 @@ async function openView(playground: Playground, name: string): Promise<void> {
 async function newCluster(playground: Playground, line: string): Promise<void> {
   await playground.open();
   await playground.begin(async () => playground.type(line));
-  await playground.setPace('1×');
+  await playground.setSpeed('1×');
 }
 
 const said = (page: Page): Locator => page.getByRole('region', { name: 'What the last click ran' });
@@ -65,7 +65,7 @@ test('v2 keys are a tree that follows what is set and deleted', async ({ playgro
   await playground.open();
   await openView(playground, 'v2 keys');
   await playground.begin(async () => page.getByRole('button', { name: 'New cluster with the v2 API' }).click());
-  await playground.setPace('1×');
+  await playground.setSpeed('1×');
   await expect(page.getByText('No v2 keys yet.')).toBeVisible({ timeout: 30_000 });
   const form = page.getByRole('form', { name: 'Set' });
   await form.getByLabel('Path').fill('/app/name');
@@ -93,7 +93,7 @@ test('a member that defragments says that it answers nothing meanwhile, and for 
     if (!(await meanwhile.isVisible())) await page.getByRole('button', { name: 'Step', exact: true }).click();
     await expect(meanwhile).toBeVisible({ timeout: 1_000 });
   }).toPass({ timeout: 30_000 });
-  await playground.setPace('1×');
+  await playground.setSpeed('1×');
   await playground.resume();
   await expect(said(page)).toContainText('Finished defragmenting etcd member');
   await expect(page.getByText(/^defragmenting/)).toBeHidden();

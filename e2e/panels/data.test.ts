@@ -19,7 +19,7 @@ async function openView(playground: Playground, name: string): Promise<void> {
 /** At the pace of the cluster itself, so that journeys take no longer than they have to. */
 async function open(playground: Playground, view: string): Promise<void> {
   await playground.open();
-  await playground.setPace('1×');
+  await playground.setSpeed('1×');
   await openView(playground, view);
 }
 
@@ -164,7 +164,7 @@ test('a lease counts down at the leader alone, and takes its key with it', async
   await page.getByRole('combobox', { name: 'Ask' }).selectOption(follower);
   await expect(page.getByText(`${follower} knows the leases but does not count them down: the leader, ${leader}, does.`)).toBeVisible();
   await expect(leases).toContainText('not counted here');
-  await playground.setPace('as fast as possible');
+  await playground.setSpeed('as fast as possible');
   await expect(page.getByText('No leases. Grant one')).toBeVisible({ timeout: 30_000 });
   await openView(playground, 'Keys');
   await expect(page.getByText('No keys yet.')).toBeVisible();
@@ -258,7 +258,7 @@ test('a load runs, is measured, survives a leader’s death in its figures, and 
   await expect(playground.lastLine).toHaveText(/^play traffic start --clients 4 --rate 20/);
   const { leader } = await playground.waitForLeader();
   await playground.toMember(leader, 'Kill');
-  await playground.setPace('as fast as possible');
+  await playground.setSpeed('as fast as possible');
   await openView(playground, 'Load');
   await expect
     .poll(async () => Number(await page.getByRole('row', { name: /^All/ }).getByRole('cell').nth(2).textContent()), { timeout: 40_000 })

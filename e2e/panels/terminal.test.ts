@@ -198,7 +198,7 @@ test.describe('the terminal', () => {
       ],
     };
     await playground.begin(async () => page.goto(`./#${runToFragment(spec)}`));
-    await playground.setPace('10×');
+    await playground.setSpeed('10×');
     const told = new RegExp(String.raw`^${victim} stopped on a failed check: tocommit\(\d+\) is out of range`);
     await expect(page.getByText(told)).toBeVisible({ timeout: 15_000 });
     await expect(playground.member(victim)).toHaveAccessibleName(/crashed/);

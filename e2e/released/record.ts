@@ -89,7 +89,7 @@ test('a cluster with a bit of everything', async ({ playground, page }) => {
   await playground.resume();
   await run(playground, `etcdctl ${ROOT} put branch two`, 'play run 2s');
   await playground.type(`etcdctl ${ROOT} watch key/ --prefix`);
-  await playground.setPace('1×');
+  await playground.setSpeed('1×');
   await page.waitForTimeout(500);
   await playground.pause();
   mkdirSync(FOLDER, { recursive: true });
@@ -110,7 +110,7 @@ test('at an earlier instant, with what follows still to come', async ({ playgrou
   await begin(playground, 'play new --nodes 3 --seed 8');
   await run(playground, 'etcdctl put first 1', 'play run 3s', 'etcdctl put second 2', 'play run 3s');
   await playground.pause();
-  await playground.setPace('1×');
+  await playground.setSpeed('1×');
   await playground.timeline.focus();
   await page.keyboard.press('Home');
   await expect.poll(() => playground.seconds(), { timeout: 60_000 }).toBe(0);

@@ -148,7 +148,7 @@ for (const { title, program, isMissing } of ETCDCTL_RELEASES)
       await expect(life.getByRole('rowheader', { name: stage }).first()).toBeAttached();
 
     const { leader, term } = await playground.waitForLeader();
-    await playground.setPace('1×');
+    await playground.setSpeed('1×');
     await playground.type(`play kill ${leader}`);
     await playground.waitForLeader({ after: term });
     expect(await etcdctl('get', 'hello')).toBe('hello\nworld\n');

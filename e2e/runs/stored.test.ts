@@ -60,7 +60,7 @@ test.describe('the stored cluster', () => {
     await expect(second.getByText('Another tab has the stored cluster.')).toBeVisible({ timeout: 30_000 });
     await expect(second.getByRole('banner').getByRole('status')).toHaveAttribute('aria-label', /leads term/, { timeout: 15_000 });
     const other = new Playground(second);
-    await other.setPace('1×');
+    await other.setSpeed('1×');
     const missing = await other.request('get', 'mine');
     await expect(missing).toContainText('done');
     await expect(missing).not.toContainText('first');
@@ -182,7 +182,7 @@ test.describe('a link', () => {
     await other.page.goto(link ?? '');
     await other.waitForLeader();
     // A link that was copied while time stood opens with time standing.
-    await other.setPace('10×');
+    await other.setSpeed('10×');
     await other.resume();
     const run = await page.getByText(/^3 members · seed \d+/).textContent();
     await expect(other.page.getByText(run ?? '')).toBeVisible();

@@ -104,7 +104,7 @@ test.describe('a visitor', () => {
     await page.waitForTimeout(500);
     expect(await playground.seconds()).toBe(before);
     await playground.stepUntilLater(() => time.getByRole('button', { name: 'Step', exact: true }).click());
-    await playground.setPace('as fast as possible');
+    await playground.setSpeed('as fast as possible');
     await time.getByRole('button', { name: 'Run', exact: true }).click();
     const running = await playground.seconds();
     await expect.poll(async () => playground.seconds()).toBeGreaterThan(running + 10);

@@ -31,7 +31,7 @@ test('the bar is there, within reach and large enough for a finger', async ({ pl
 });
 
 /** Nothing of it lies under the tape, which stands over the lower end of the page. */
-async function expectClearOfTape(page: Page, what: Locator): Promise<void> {
+async function expectClearOfTimeline(page: Page, what: Locator): Promise<void> {
   await expect
     .poll(async () => {
       const [box, tape] = [await what.boundingBox(), await page.getByRole('region', { name: 'Time', exact: true }).boundingBox()];
@@ -50,16 +50,16 @@ test('what was clicked leaves the buttons of the panels and the bar in sight, an
   await expect(playground.lastLine).toBeInViewport();
   const [line, timeline] = [await playground.lastLine.boundingBox(), await playground.timeline.boundingBox()];
   expect((line?.y ?? Infinity) + (line?.height ?? 0)).toBeLessThanOrEqual((timeline?.y ?? 0) + 0.5);
-  for (const name of ['Log', 'Details', 'Terminal']) await expectClearOfTape(page, page.getByRole('button', { name, exact: true }));
+  for (const name of ['Log', 'Details', 'Terminal']) await expectClearOfTimeline(page, page.getByRole('button', { name, exact: true }));
   const bar = page.getByRole('toolbar', { name: 'Terminal keys' });
   await playground.openPanel('Terminal');
-  await expectClearOfTape(page, bar);
+  await expectClearOfTimeline(page, bar);
   // One branch more makes the tape higher.
   await page.getByRole('button', { name: 'Terminal', exact: true }).click();
   await page.keyboard.press('Control+z');
   await expect(page.getByRole('button', { name: /^2 branches/ })).toBeVisible();
   await playground.openPanel('Terminal');
-  await expectClearOfTape(page, bar);
+  await expectClearOfTimeline(page, bar);
 });
 
 test('Tab completes, and the keyboard stays', async ({ playground, page }) => {

@@ -270,7 +270,7 @@ test.describe('history', () => {
   test('a long log is scrolled back to entries that no frame carries', async ({ playground, page }) => {
     await playground.open();
     await playground.openPanel('Log');
-    await playground.setPace('as fast as possible');
+    await playground.setSpeed('as fast as possible');
     await playground.type('for i in $(seq 1 120); do etcdctl put key-$i v; done');
     await expect(page.getByRole('button', { name: 'Interrupt', exact: true })).toBeHidden({ timeout: 40_000 });
     await playground.pause();

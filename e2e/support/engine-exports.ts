@@ -3,17 +3,17 @@ import { seal, unseal } from '#runtime/run/sealed.ts';
 import { runToFragment } from '#runtime/share/give-run.ts';
 import { simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { decodeRunSpec, encodeRunSpec, newRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 /** The hash of a run's trace up to an instant. @param at virtual µs */
 function traceUntil(spec: RunSpec, at: number): string {
-  const world = World.begin({ spec, programs: PROGRAMS });
-  playUntil(world, createEtcdHost(), simTime(at));
-  return world.traceHash().hash;
+  const sim = Simulator.begin({ spec, programs: PROGRAMS });
+  advanceTo(sim, createEtcdHost(), simTime(at));
+  return sim.traceHash().hash;
 }
 
 export const ENGINE = { decodeRunSpec, defaultRunOptions, encodeRunSpec, newRunSpec, runToFragment, seal, traceUntil, unseal };

@@ -261,7 +261,7 @@ export class Playground {
     await (await context.newCDPSession(this.page)).send('Network.clearBrowserCache');
   }
 
-  async setPace(label: string): Promise<void> {
+  async setSpeed(label: string): Promise<void> {
     await this.page.getByLabel('Pace').selectOption({ label });
   }
 }

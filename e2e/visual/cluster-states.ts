@@ -1,6 +1,6 @@
 /** Cluster states for the visual tests. Each is a seeded run at a fixed instant, so it always looks the same. */
 import { expect, type Page } from '@playwright/test';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
@@ -8,7 +8,7 @@ import { standingLink } from '../support/standing-link.ts';
 
 const SECOND = 1_000_000;
 
-const at = (seconds: number, command: WorldCommand): TimedCommand => ({ at: Math.round(seconds * SECOND), command });
+const at = (seconds: number, command: SimCommand): TimedCommand => ({ at: Math.round(seconds * SECOND), command });
 
 const put = (seconds: number, name: string, endpoint = 2379): TimedCommand =>
   at(seconds, {

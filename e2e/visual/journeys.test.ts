@@ -30,7 +30,7 @@ async function electFirstLeader(playground: Playground): Promise<string> {
   const { page } = playground;
   await openState(page, { ...CALM, seed: 1, seconds: 2, commands: [] }, {});
   // At this pace, the new cluster would take minutes to send its first message.
-  await playground.setPace('1/1000×');
+  await playground.setSpeed('1/1000×');
   await page.getByRole('button', { name: 'New cluster' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('3 members').check();

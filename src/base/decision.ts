@@ -37,7 +37,7 @@ export const DECISIONS = [
 
 export type DecisionName = (typeof DECISIONS)[number];
 
-export interface Decision {
+export interface ManualAction {
   readonly does: DecisionName;
   /** Of `commit`: up to which index. */
   readonly index?: number;

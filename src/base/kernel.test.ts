@@ -5,7 +5,7 @@ import { compareBytes, fromUtf8, utf8 } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import { crc32c } from '#base/crc32c.ts';
 import { Heap } from '#base/heap.ts';
-import { decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
 import { createPrng, restorePrng } from '#base/prng.ts';
 
 describe('base64', () => {
@@ -55,7 +55,7 @@ describe('codec', () => {
     );
   });
   test('plain data comes back and a truncated encoding is refused', () => {
-    const value: Plain = {
+    const value: Serializable = {
       a: [1, -1, 0.5, null, undefined, true],
       b: 12345678901234567890n,
       c: -5n,

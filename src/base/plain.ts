@@ -8,13 +8,22 @@ import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, encodeWith, Reader, type Writer } from '#base/codec.ts';
 
 /** Data that {@link encodePlain} can carry. */
-export type Plain = null | undefined | boolean | number | bigint | string | Bytes | readonly Plain[] | { readonly [key: string]: Plain };
+export type Serializable =
+  | null
+  | undefined
+  | boolean
+  | number
+  | bigint
+  | string
+  | Bytes
+  | readonly Serializable[]
+  | { readonly [key: string]: Serializable };
 
 /**
  * A value of an interface whose parts are all plain: interfaces have no index signature, so the compiler does not see
  * it.
  */
-export const asPlain = (value: object): Plain => value as unknown as Plain; // see above
+export const asPlain = (value: object): Serializable => value as unknown as Serializable; // see above
 
 /**
  * `{ ...base, ...more }` for what is made or read all the time. V8 11 gives the results of a literal that begins with
@@ -23,7 +32,7 @@ export const asPlain = (value: object): Plain => value as unknown as Plain; // s
 export const extended = <Base extends object, More extends object>(base: Base, more: More): Base & More => Object.assign({}, base, more);
 
 /** Whether plain data is an object with keys. */
-export const isPlainRecord = (value: Plain): value is Readonly<Record<string, Plain>> =>
+export const isPlainRecord = (value: Serializable): value is Readonly<Record<string, Serializable>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
 
 const TAG = {
@@ -57,7 +66,7 @@ function writeText(w: Writer, text: string): void {
   for (let i = 0; i < text.length; i++) w.varint(text.charCodeAt(i));
 }
 
-function write(w: Writer, value: Plain, depth = 0): void {
+function write(w: Writer, value: Serializable, depth = 0): void {
   if (depth > DEPTH_MAX) throw new AssertionError(`plain data nested deeper than ${DEPTH_MAX}`);
   if (value === null) w.u8(TAG.null);
   else if (value === undefined) w.u8(TAG.undefined);
@@ -72,9 +81,9 @@ function write(w: Writer, value: Plain, depth = 0): void {
   else if (value instanceof Uint8Array) w.u8(TAG.bytes).bytes(value);
   else if (Array.isArray(value)) {
     w.u8(TAG.array).varint(value.length);
-    for (const item of value as readonly Plain[]) /* isArray forgets the items' type */ write(w, item, depth + 1);
+    for (const item of value as readonly Serializable[]) /* isArray forgets the items' type */ write(w, item, depth + 1);
   } else {
-    const record = value as { readonly [key: string]: Plain }; // all that is left of Plain
+    const record = value as { readonly [key: string]: Serializable }; // all that is left of Plain
     const keys = Object.keys(record);
     w.u8(TAG.object).varint(keys.length);
     for (const key of keys) {
@@ -84,7 +93,7 @@ function write(w: Writer, value: Plain, depth = 0): void {
   }
 }
 
-function read(r: Reader, depth: number): Plain {
+function read(r: Reader, depth: number): Serializable {
   if (depth > DEPTH_MAX) throw new DecodeError(`plain data nested deeper than ${DEPTH_MAX}`);
   const tag = r.u8();
   switch (tag) {
@@ -114,13 +123,13 @@ function read(r: Reader, depth: number): Plain {
       return text;
     }
     case TAG.array: {
-      const items: Plain[] = [];
+      const items: Serializable[] = [];
       const n = r.varint();
       for (let i = 0; i < n; i++) items.push(read(r, depth + 1));
       return items;
     }
     case TAG.object: {
-      const entries: [string, Plain][] = [];
+      const entries: [string, Serializable][] = [];
       const n = r.varint();
       for (let i = 0; i < n; i++) entries.push([r.text(), read(r, depth + 1)]);
       return Object.fromEntries(entries); // own properties even for a key such as __proto__
@@ -131,12 +140,12 @@ function read(r: Reader, depth: number): Plain {
 }
 
 /** Encodes plain data; the same value always gives the same bytes. */
-export function encodePlain(value: Plain): Uint8Array<ArrayBuffer> {
+export function encodePlain(value: Serializable): Uint8Array<ArrayBuffer> {
   return encodeWith(write, value);
 }
 
 /** Decodes {@link encodePlain}'s bytes. @throws DecodeError on anything else */
-export function decodePlain(bytes: Bytes): Plain {
+export function decodePlain(bytes: Bytes): Serializable {
   const r = new Reader(bytes);
   const value = read(r, 0);
   if (!r.done) throw new DecodeError(`${bytes.length - r.offset} bytes after the value`);

@@ -2,7 +2,7 @@
 
 /** Oldest first. */
 export const PROFILES = ['3.4.23', '3.5', '3.6'] as const;
-export type Profile = (typeof PROFILES)[number];
+export type EtcdVersion = (typeof PROFILES)[number];
 
 /** What programs of a release say of themselves. */
 export interface Release {
@@ -11,20 +11,20 @@ export interface Release {
   readonly api: string;
 }
 
-const RELEASES: Readonly<Record<Profile, Release>> = {
+const RELEASES: Readonly<Record<EtcdVersion, Release>> = {
   '3.4.23': { version: '3.4.23', api: '3.4' },
   '3.5': { version: '3.5.16', api: '3.5' },
   '3.6': { version: '3.6.14', api: '3.6' },
 };
 
 /** What is chosen where nothing is said. */
-export const DEFAULT_PROFILE: Profile = '3.5';
+export const DEFAULT_PROFILE: EtcdVersion = '3.5';
 
 /** A name from outside; undefined if there is no such profile. */
-export const profileOf = (name: unknown): Profile | undefined => PROFILES.find((profile) => profile === name);
+export const profileOf = (name: unknown): EtcdVersion | undefined => PROFILES.find((profile) => profile === name);
 
 /** The release that a version belongs to, such as `3.6`, `v3.6.14` or `3.6.2`; patches are not told apart. */
-export function profileOfVersion(version: string): Profile | undefined {
+export function profileOfVersion(version: string): EtcdVersion | undefined {
   const [, api] = /^v?(3\.\d+)(?:\.\d+)?$/.exec(version) ?? [];
   return PROFILES.find((profile) => RELEASES[profile].api === api);
 }
@@ -33,7 +33,7 @@ export function profileOfVersion(version: string): Profile | undefined {
 export const releaseOf = (profile: string): Release => RELEASES[profileOf(profile) ?? DEFAULT_PROFILE];
 
 /** Whether a release is another one or newer. @param profile as for {@link releaseOf} */
-export const isFrom = (profile: string, first: Profile): boolean =>
+export const isFrom = (profile: string, first: EtcdVersion): boolean =>
   PROFILES.indexOf(profileOf(profile) ?? DEFAULT_PROFILE) >= PROFILES.indexOf(first);
 
 /** What may stand after `--profile`, as a sentence. */

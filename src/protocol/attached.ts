@@ -7,7 +7,7 @@ import { base64, fromBase64 } from '#base/text/base64.ts';
 import type { Bytes } from '#base/bytes.ts';
 
 /** Why an endpoint tells nothing. */
-export type Trouble =
+export type RemoteFailure =
   /** Nothing listens there. */
   | 'refused'
   | 'silent'
@@ -59,7 +59,7 @@ export interface RealEndpoint {
   readonly url: string;
   /** Of its member, hex; empty if it was never told. */
   readonly id: string;
-  readonly trouble: { readonly kind: Trouble; readonly detail: string } | undefined;
+  readonly trouble: { readonly kind: RemoteFailure; readonly detail: string } | undefined;
 }
 
 export interface RealMember {

@@ -4,24 +4,24 @@
  */
 
 import type { BrokenRule } from '#base/broken-rule.ts';
-import type { Decision } from '#base/decision.ts';
-import type { Profile } from '#base/profile.ts';
+import type { ManualAction } from '#base/decision.ts';
+import type { EtcdVersion } from '#base/profile.ts';
 import type { BranchComparison } from '#protocol/branch-comparison.ts';
 import type { BreakpointAnswer, BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 import type { DataAnswer, DataQuery } from '#protocol/data/data.ts';
 import type { Explainer } from '#protocol/why/explainer.ts';
-import type { FeedItem, TapeItem } from '#protocol/feed.ts';
-import type { Frame, LogCell, Pace } from '#protocol/frame.ts';
-import type { History, HistoryQuery } from '#protocol/history.ts';
-import type { LessonHead, LessonSheet, LessonView, OpenLessonAnswer } from '#protocol/lesson.ts';
+import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
+import type { Frame, LogCell, PlaybackSpeed } from '#protocol/frame.ts';
+import type { SpaceTimeData, HistoryQuery } from '#protocol/history.ts';
+import type { LessonSummary, LessonSheet, LessonView, OpenLessonAnswer } from '#protocol/lesson.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
-import type { OpenFileAnswer, OpenRunAnswer, SharedRun, Unopened, ViewOptions } from '#protocol/shared-run.ts';
+import type { OpenFileAnswer, OpenRunAnswer, SharedRun, OpenFileError, ViewOptions } from '#protocol/shared-run.ts';
 
 /** Options of a new run; undefined keeps the default. Times in µs. */
 export interface NewRunOptions {
   readonly nodes?: 1 | 3 | 5 | 7;
   readonly seed?: number;
-  readonly profile?: Profile;
+  readonly profile?: EtcdVersion;
   /** Rules to break on purpose, to see the checks find it. */
   readonly broken?: readonly BrokenRule[];
 }
@@ -93,7 +93,7 @@ export interface Update {
   /** New facts since the last update, oldest first; the page keeps a bounded number. */
   readonly feed: readonly FeedItem[];
   /** The whole tape when it changed, else undefined. */
-  readonly tape: readonly TapeItem[] | undefined;
+  readonly tape: readonly TimelineItem[] | undefined;
   readonly terminal: readonly TerminalEvent[];
   readonly notices: readonly Notice[];
   /** `feed` does not continue what was told before: another instant is shown now. */
@@ -180,7 +180,7 @@ export interface TimeControls {
   play(): Promise<void>;
   pause(): Promise<void>;
   step(size: StepSize): Promise<void>;
-  setPace(pace: Pace): Promise<void>;
+  setSpeed(pace: PlaybackSpeed): Promise<void>;
   /** The page cannot be seen: time stands still. */
   setVisible(visible: boolean): Promise<void>;
   /** The visitor asked for reduced motion: time that passes is told a few times a second, what they do at once. */
@@ -233,7 +233,7 @@ export interface RunControls {
    * Begins a cluster with keys of a real one, and plays it until they are all there.
    * @param text the scenario that puts them
    */
-  openCopy(text: string): Promise<Unopened | undefined>;
+  openCopy(text: string): Promise<OpenFileError | undefined>;
   /**
    * Opens a run from the text of a file, or from a link (or its fragment). What is wrong with it is told, and the
    * present run goes on.
@@ -277,7 +277,7 @@ export interface BreakpointControls {
 /** A lesson over the run. Each call is answered when it was taken in; what comes of it is told by updates. */
 export interface LessonControls {
   /** Titles of lessons, from their texts. Texts that are none are left out. */
-  lessonHeads(files: readonly (readonly [name: string, text: string])[]): Promise<readonly LessonHead[]>;
+  lessonHeads(files: readonly (readonly [name: string, text: string])[]): Promise<readonly LessonSummary[]>;
   /** A lesson as it is printed for who teaches it; undefined if it cannot be played. */
   lessonSheet(name: string, text: string): Promise<LessonSheet | undefined>;
   /**
@@ -291,7 +291,7 @@ export interface LessonControls {
    */
   answerLesson(choice: string): Promise<void>;
   /** The next beat; after the last one the lesson is over. */
-  nextBeat(): Promise<void>;
+  nextStep(): Promise<void>;
   /** Shows a way to the goal. */
   showWay(): Promise<void>;
   /** The cluster stays, and time runs. */
@@ -305,7 +305,7 @@ export interface TakeoverControls {
    * @param event of the message about which it is
    * @param decision undefined: nobody chose in time, and the member takes its own step
    */
-  decide(event: number, decision: Decision | undefined): Promise<void>;
+  decide(event: number, decision: ManualAction | undefined): Promise<void>;
   /** The member decides for itself again. */
   handBack(): Promise<void>;
 }
@@ -313,17 +313,17 @@ export interface TakeoverControls {
 /**
  * Programs outside of the page, whose connections a server on this machine carries here (`src/sim/outside/wire.ts`).
  */
-export interface OutsideControls {
+export interface ExternalControls {
   /**
    * Begins anew with nobody connected.
    * @param tell what is for the server
    * @param clientPort the host port of the first member (2379 by default); it does not affect the run
    */
-  serveOutside(tell: (text: string) => void, clientPort?: number): Promise<void>;
+  serveExternal(tell: (text: string) => void, clientPort?: number): Promise<void>;
   /** The server said something. */
-  hearOutside(text: string): Promise<void>;
+  receiveExternal(text: string): Promise<void>;
   /** The server has gone. */
-  endOutside(): Promise<void>;
+  endExternal(): Promise<void>;
 }
 
 /** What the page looks up in the run, at the instant that is shown; nothing is changed by it. */
@@ -331,7 +331,7 @@ export interface Lookups {
   /** Cells of the members' logs, for what lies before the newest cells that frames carry; at most 400 indexes of it. */
   log(query: LogQuery): Promise<LogWindow>;
   /** What happened between members and clients in a stretch of time, as far as it is remembered. */
-  history(query: HistoryQuery): Promise<History>;
+  history(query: HistoryQuery): Promise<SpaceTimeData>;
   /** A question of the data views. Rejects before there is a run. */
   data(query: DataQuery): Promise<DataAnswer>;
 }
@@ -341,7 +341,7 @@ export interface Lookups {
  * `host/conductor`; what carries it between page and worker (`runtime/browser/open-conductor.ts`) knows no names. Arguments and
  * answers are plain data, and a function stands directly among the arguments.
  */
-export interface Conductor
+export interface SimController
   extends
     TimeControls,
     TerminalControls,
@@ -350,7 +350,7 @@ export interface Conductor
     BreakpointControls,
     LessonControls,
     TakeoverControls,
-    OutsideControls,
+    ExternalControls,
     Lookups,
     Explainer {
   /** Opens or restores the stored run, or starts a new one; calls `onUpdate` from then on. */

@@ -14,7 +14,7 @@ export interface FeedBase {
   readonly term: number | undefined;
 }
 
-export type FeedFact =
+export type FeedEvent =
   /** `skipped`: etcd skips ticks when it starts, so that less time went by than the ticks say. */
   | { readonly type: 'election-timeout'; readonly afterMicros: number; readonly ticks: number; readonly skipped: boolean }
   | { readonly type: 'became-follower'; readonly lead: string | undefined }
@@ -103,10 +103,10 @@ export type FeedFact =
   | { readonly type: 'ticks-lost'; readonly count: number }
   | { readonly type: 'violated'; readonly property: string; readonly detail: string };
 
-export type FeedItem = FeedBase & { readonly fact: FeedFact };
+export type FeedItem = FeedBase & { readonly fact: FeedEvent };
 
 /** A mark or band of the tape (the scrubber). Terms as bands: who leads from when. */
-export type TapeItem =
+export type TimelineItem =
   | {
       readonly type: 'term';
       readonly term: number;

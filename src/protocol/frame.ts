@@ -7,7 +7,7 @@
 import type { SafetyView } from '#protocol/safety.ts';
 
 export type MemberRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
-export type MemberLife = 'up' | 'frozen' | 'dead' | 'crashed';
+export type ProcessStatus = 'up' | 'frozen' | 'dead' | 'crashed';
 export type VoteState = 'granted' | 'refused' | 'pending';
 
 /** A peer's progress as the leader keeps it. */
@@ -29,7 +29,7 @@ export interface MemberView {
   readonly number: number;
   readonly clientUrl: string;
   readonly peerUrl: string;
-  readonly life: MemberLife;
+  readonly life: ProcessStatus;
   /** Why it crashed, if it did. */
   readonly crash: string | undefined;
   readonly incarnation: number;
@@ -236,7 +236,10 @@ export interface RunView {
   readonly secondTab: boolean;
 }
 
-export type Pace = { readonly type: 'adaptive' } | { readonly type: 'fixed'; readonly rate: number } | { readonly type: 'fastest' };
+export type PlaybackSpeed =
+  | { readonly type: 'adaptive' }
+  | { readonly type: 'fixed'; readonly rate: number }
+  | { readonly type: 'fastest' };
 
 export interface Frame {
   readonly run: RunView;
@@ -247,7 +250,7 @@ export interface Frame {
   /** The page must not draw a later instant than this: the next event happens there. */
   readonly until: number;
   readonly playing: boolean;
-  readonly pace: Pace;
+  readonly pace: PlaybackSpeed;
   readonly members: readonly MemberView[];
   readonly clients: readonly ClientView[];
   readonly messages: readonly MessageView[];

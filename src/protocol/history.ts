@@ -3,7 +3,7 @@
  * clients by name.
  */
 
-import type { MemberLife, MemberRole, MessageView } from '#protocol/frame.ts';
+import type { ProcessStatus, MemberRole, MessageView } from '#protocol/frame.ts';
 
 /** A message on its way from one lane to another. */
 export interface FlightRecord {
@@ -34,7 +34,7 @@ export interface RoleRecord {
 export interface LifeRecord {
   readonly lane: string;
   readonly at: number;
-  readonly life: MemberLife;
+  readonly life: ProcessStatus;
 }
 
 /** A write of the log with its flush. */
@@ -52,7 +52,7 @@ export interface AppliedRecord {
   readonly index: number;
 }
 
-export interface History {
+export interface SpaceTimeData {
   /** Nothing before this is known. */
   readonly since: number;
   readonly members: readonly string[];

@@ -92,7 +92,7 @@ export interface LessonView {
 }
 
 /** A lesson in the list of the course. */
-export interface LessonHead {
+export interface LessonSummary {
   readonly name: string;
   readonly title: LessonText;
   readonly chapter: LessonText | undefined;
@@ -101,7 +101,7 @@ export interface LessonHead {
 }
 
 /** A beat on paper. */
-export interface SheetBeat {
+export interface SheetStep {
   readonly type: LessonView['type'];
   readonly text: LessonText;
   readonly because: LessonText | undefined;
@@ -121,7 +121,7 @@ export interface LessonSheet {
   readonly chapter: LessonText | undefined;
   readonly belief: LessonText | undefined;
   readonly source: LessonText | undefined;
-  readonly beats: readonly SheetBeat[];
+  readonly beats: readonly SheetStep[];
 }
 
 /** `line` counts from 1. */

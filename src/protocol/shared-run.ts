@@ -37,7 +37,7 @@ export type OpenRunAnswer = { readonly type: 'ok' } | { readonly type: 'error'; 
  * Why a file was not opened. `other`: what it was taken for. `run`: something is wrong in a saved run (as in
  * {@link OpenRunAnswer}). `script`: a line of a scenario is no command, or failed; `message` says which.
  */
-export type Unopened =
+export type OpenFileError =
   | { readonly type: 'unreadable' }
   | { readonly type: 'problem'; readonly problem: FileProblem }
   | { readonly type: 'other'; readonly kind: OtherKind }
@@ -51,4 +51,4 @@ export type OpenFileAnswer =
   | { readonly type: 'ok'; readonly end?: number }
   /** It is one, to be opened as one. */
   | { readonly type: 'lesson'; readonly text: string }
-  | { readonly type: 'error'; readonly reason: Unopened };
+  | { readonly type: 'error'; readonly reason: OpenFileError };

@@ -3,7 +3,7 @@
  * would have done. Plain data.
  */
 
-import type { Decision, Guarantee, OwnReason, QuestionKind } from '#base/decision.ts';
+import type { ManualAction, Guarantee, OwnReason, QuestionKind } from '#base/decision.ts';
 
 /** The end of a log, or a place in one. */
 export interface LogPlace {
@@ -12,7 +12,7 @@ export interface LogPlace {
 }
 
 /** A message that waits for a decision, and what the member knows when it comes. */
-export interface AskedView {
+export interface DecisionPrompt {
   /** The event that sent the message. */
   readonly event: number;
   readonly kind: QuestionKind;
@@ -39,15 +39,15 @@ export interface AskedView {
   readonly votes: readonly string[];
   /** A majority of the voters. */
   readonly majority: number;
-  readonly choices: readonly Decision[];
+  readonly choices: readonly ManualAction[];
 }
 
 export interface VerdictView {
-  readonly asked: AskedView;
+  readonly asked: DecisionPrompt;
   /** Undefined: nobody chose in time, and the member took its own step. */
-  readonly chosen: Decision | undefined;
+  readonly chosen: ManualAction | undefined;
   readonly isRight: boolean;
-  readonly own: Decision;
+  readonly own: ManualAction;
   readonly reason: OwnReason;
   /** What the choice puts at risk; undefined if nothing that was promised can break by it. */
   readonly risk: Guarantee | undefined;
@@ -56,7 +56,7 @@ export interface VerdictView {
 export interface TakeoverView {
   readonly member: string;
   /** Time stands still while something is asked. */
-  readonly asked: AskedView | undefined;
+  readonly asked: DecisionPrompt | undefined;
   /** How many questions were answered. */
   readonly answers: number;
   readonly last: VerdictView | undefined;

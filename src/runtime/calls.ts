@@ -5,15 +5,15 @@ import { breakpointControls } from '#runtime/conductor/breakpoint-controls.ts';
 import { explainer } from '#runtime/conductor/explainer.ts';
 import { lessonControls } from '#runtime/course/controls.ts';
 import { lookups } from '#runtime/conductor/lookups.ts';
-import { outsideControls } from '#runtime/conductor/outside-controls.ts';
+import { externalControls } from '#runtime/conductor/outside-controls.ts';
 import { runControls } from '#runtime/conductor/run-controls.ts';
 import type { Session } from '#runtime/conductor/session.ts';
 import { takeoverControls } from '#runtime/deciding/controls.ts';
 import { terminalControls } from '#runtime/conductor/terminal-controls.ts';
 import { timeControls } from '#runtime/conductor/time-controls.ts';
-import type { Conductor } from '#protocol/conductor.ts';
+import type { SimController } from '#protocol/conductor.ts';
 
-export type Calls = Omit<Conductor, 'boot'>;
+export type Calls = Omit<SimController, 'boot'>;
 
 export function callsOf(session: Session): Calls {
   return {
@@ -24,7 +24,7 @@ export function callsOf(session: Session): Calls {
     ...breakpointControls(session),
     ...lessonControls(session),
     ...takeoverControls(session),
-    ...outsideControls(session),
+    ...externalControls(session),
     ...lookups(session),
     ...explainer(session),
   };

@@ -6,7 +6,7 @@
 import type { Calls } from '#runtime/calls.ts';
 import { Session } from '#runtime/conductor/session.ts';
 import type { Environment } from '#runtime/workers/environment.ts';
-import type { Conductor } from '#protocol/conductor.ts';
+import type { SimController } from '#protocol/conductor.ts';
 
 type Call = (...args: readonly unknown[]) => unknown;
 
@@ -14,7 +14,7 @@ type Call = (...args: readonly unknown[]) => unknown;
  * A conductor of its own for each tab. It begins with what shows a cluster; all that can be asked of it is loaded after
  * the first picture, and what is asked before that waits.
  */
-export function createConductor(environment: Environment, onLost: (error: unknown) => void = () => undefined): Conductor {
+export function createController(environment: Environment, onLost: (error: unknown) => void = () => undefined): SimController {
   const session = new Session(environment);
   let begin = (): void => undefined;
   const begun = new Promise<void>((resolve) => (begin = resolve));
@@ -23,12 +23,12 @@ export function createConductor(environment: Environment, onLost: (error: unknow
     return callsOf(session);
   });
   calls.catch(onLost);
-  const boot: Conductor['boot'] = (options, onUpdate) => session.boot(options, onUpdate).finally(begin);
+  const boot: SimController['boot'] = (options, onUpdate) => session.boot(options, onUpdate).finally(begin);
   const later = (name: string): Call => {
     return async (...args) => ((await calls) as unknown as Readonly<Record<string, Call>>)[name]?.(...args); // all that it has are calls
   };
   // An object with a `then` would be waited for.
   const get = (own: object, name: string | symbol): unknown =>
     name in own || typeof name !== 'string' || name === 'then' ? Reflect.get(own, name) : later(name);
-  return new Proxy<object>({ boot }, { get }) as Conductor; // `boot` and all of `Calls`
+  return new Proxy<object>({ boot }, { get }) as SimController; // `boot` and all of `Calls`
 }

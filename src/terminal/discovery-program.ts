@@ -8,10 +8,10 @@
 import { endOnSignal, endpointError, exchange, failureText, type EndpointError } from '#terminal/etcdctl-v2/client.ts';
 import { fieldOf, itemsOf, numberOf, parseJson, textOf, type JsonValue } from '#terminal/etcdctl-v2/json.ts';
 import { encodeValues, parseEndpoint, type Endpoint } from '#terminal/etcdctl-v2/url.ts';
-import { become, exit, type Answer, type Ask, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import { enterPhase, exit, type IoResult, type IoRequest, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 
 /** The first word behind `etcd`, which nobody types. */
 export const JOIN = '(join)';
@@ -37,7 +37,7 @@ const RETRIES_MAX = 16;
 const KEY_EXISTS = 105;
 
 export const say = (ctx: ScriptContext, word: DiscoveryWord): void => ctx.stdout(`${JSON.stringify(word)}\n`);
-const log = (ctx: ScriptContext, level: ServerLine['level'], message: string, fields: Readonly<Record<string, Plain>>): void =>
+const log = (ctx: ScriptContext, level: ServerLine['level'], message: string, fields: Readonly<Record<string, Serializable>>): void =>
   say(ctx, { type: 'line', line: { level, message, fields } });
 
 /** Whom it asks. */
@@ -51,7 +51,13 @@ type Heard =
   | { readonly ok: true; readonly body: JsonValue; readonly index: number }
   | { readonly ok: false; readonly error: EndpointError };
 
-function* ask(ctx: ScriptContext, { endpoint }: Place, method: string, target: string, body?: string): Generator<Ask, Heard, Answer> {
+function* ask(
+  ctx: ScriptContext,
+  { endpoint }: Place,
+  method: string,
+  target: string,
+  body?: string,
+): Generator<IoRequest, Heard, IoResult> {
   const request = { method, target, ...(body === undefined ? {} : { body, contentType: 'application/x-www-form-urlencoded' }) };
   const isWatch = target.includes('wait=true');
   const limits = { authorization: '', headMicros: isWatch ? 0 : SECOND_MICROS, totalMicros: isWatch ? 0 : REQUEST_MICROS };
@@ -87,7 +93,7 @@ function* must(
   place: Place,
   target: string,
   what: string,
-): Generator<Ask, Extract<Heard, { readonly ok: true }>, Answer> {
+): Generator<IoRequest, Extract<Heard, { readonly ok: true }>, IoResult> {
   for (let retries = 1; ; retries = Math.min(retries + 1, RETRIES_MAX)) {
     const heard = yield* ask(ctx, place, 'GET', target);
     if (heard.ok) {
@@ -117,7 +123,7 @@ interface Found {
 }
 
 /** Who is there, in the order in which they came. One too many is told so. */
-function* look(ctx: ScriptContext, place: Place): Generator<Ask, Found, Answer> {
+function* look(ctx: ScriptContext, place: Place): Generator<IoRequest, Found, IoResult> {
   const { path, self } = place;
   const what = 'cluster status check';
   const config = yield* must(ctx, place, `${path}/_config/size?quorum=false&recursive=false&sorted=false`, what);
@@ -144,7 +150,7 @@ function* join(ctx: ScriptContext): Script {
     const created = yield* ask(ctx, place, 'PUT', `${path}/${self}?prevExist=false`, encodeValues({ value }));
     const problem = created.ok ? refusal(created.body) : created.error.message;
     if (problem !== undefined) throw new Failed(problem.startsWith(`${KEY_EXISTS}:`) ? 'discovery: found duplicate id' : problem);
-    return become('await', { place: { ...place }, ...(yield* look(ctx, place)), isFirst: true } as unknown as Plain); // made of plain values
+    return enterPhase('await', { place: { ...place }, ...(yield* look(ctx, place)), isFirst: true } as unknown as Serializable); // made of plain values
   } catch (error) {
     return failed(ctx, error);
   }
@@ -157,7 +163,7 @@ function failed(ctx: ScriptContext, error: unknown): ReturnType<typeof exit> {
 }
 
 /** Waits for the next one, until all are there. */
-function* wait(ctx: ScriptContext, plain: Plain): Script {
+function* wait(ctx: ScriptContext, plain: Serializable): Script {
   const data = plain as unknown as Found & { readonly place: Place; readonly isFirst: boolean }; // only this file enters the phase
   const { place, nodes, size, index, isFirst } = data;
   const url = place.endpoint.base;
@@ -177,7 +183,7 @@ function* wait(ctx: ScriptContext, plain: Plain): Script {
     const news = yield* must(ctx, place, target, 'waiting for other nodes');
     const node = nodeOf(fieldOf(news.body, 'node'));
     const next = numberOf(fieldOf(fieldOf(news.body, 'node'), 'modifiedIndex'));
-    return become('await', { ...data, nodes: [...nodes, node], index: next, isFirst: false } as unknown as Plain); // made of plain values
+    return enterPhase('await', { ...data, nodes: [...nodes, node], index: next, isFirst: false } as unknown as Serializable); // made of plain values
   } catch (error) {
     return failed(ctx, error);
   }

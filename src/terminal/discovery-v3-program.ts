@@ -11,12 +11,12 @@ import { say } from '#terminal/discovery-program.ts';
 import { endOnSignal } from '#terminal/etcdctl-v2/client.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
-import { become, call, errorText, exit, type Outcome, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import { enterPhase, call, errorText, exit, type PhaseResult, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { goDuration } from '#base/text/go-duration.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 
 const STREAM = 1;
 const RETRY_TIMER = 1;
@@ -35,7 +35,7 @@ function log(ctx: ScriptContext, level: ServerLine['level'], message: string, mo
 const keyOf = (ctx: ScriptContext, name: string): string => `/_etcd/registry/${ctx.args[0] ?? ''}/${name}`;
 const selfOf = (ctx: ScriptContext): Peer => ({ memberKey: keyOf(ctx, `members/${ctx.args[1] ?? ''}`), memberInfo: ctx.args[2] ?? '' });
 
-function giveUp(ctx: ScriptContext, error: string): Outcome {
+function giveUp(ctx: ScriptContext, error: string): PhaseResult {
   log(ctx, 'error', 'discovery failed to join cluster', { cluster: '', error });
   say(ctx, { type: 'failed', message: error });
   return exit(1);
@@ -62,11 +62,11 @@ function* retry(ctx: ScriptContext, { isRegistered, failures }: Attempt, reason 
   log(ctx, 'warn', 'retry connecting to discovery service', { reason, backoff: goDuration(micros) });
   ctx.timer(RETRY_TIMER, micros);
   endOnSignal(yield { type: 'next', lines: false });
-  return become('look', { isRegistered, failures: failures + 1 } satisfies Attempt);
+  return enterPhase('look', { isRegistered, failures: failures + 1 } satisfies Attempt);
 }
 
 /** Reads the size and who is there: before it registers, and after. */
-function* look(ctx: ScriptContext, plain: Plain): Script {
+function* look(ctx: ScriptContext, plain: Serializable): Script {
   const attempt = (plain ?? { isRegistered: false, failures: 0 }) as Attempt; // only this file enters the phase with data
   const [clusterSizeKey, membersKeyPrefix] = [keyOf(ctx, '_config/size'), keyOf(ctx, 'members')];
   const config = yield* call(KVService.Range, RangeRequest.create({ key: utf8(clusterSizeKey) }));
@@ -92,7 +92,7 @@ function* look(ctx: ScriptContext, plain: Plain): Script {
   const value = WatchCreateRequest.create({ ...range, startRevision: (listed.value.header?.revision ?? 0n) + 1n });
   ctx.open(STREAM, WatchService.Watch.path, WatchRequest.encode({ requestUnion: { type: 'createRequest', value } }).finish());
   log(ctx, 'info', 'waiting for peers from discovery service', { clusterSize: size, 'found-peers': peers.length });
-  return become('watch', { size, peers } satisfies Waiting);
+  return enterPhase('watch', { size, peers } satisfies Waiting);
 }
 
 function* register(ctx: ScriptContext, attempt: Attempt): Script {
@@ -103,14 +103,14 @@ function* register(ctx: ScriptContext, attempt: Attempt): Script {
     return yield* retry(ctx, attempt, 'register member itself');
   }
   log(ctx, 'info', 'register member itself successfully', { memberKey, memberInfo });
-  return become('look', { isRegistered: true, failures: 0 } satisfies Attempt);
+  return enterPhase('look', { isRegistered: true, failures: 0 } satisfies Attempt);
 }
 
 /**
  * Takes one answer of the watch. Deviation: after a watch that broke it reads the list again, where etcd's client
  * resumes.
  */
-function* watch(ctx: ScriptContext, plain: Plain): Script {
+function* watch(ctx: ScriptContext, plain: Serializable): Script {
   const { size, peers: known } = plain as Waiting; // only this file enters the phase
   const event = yield { type: 'next', lines: false };
   endOnSignal(event);
@@ -124,12 +124,12 @@ function* watch(ctx: ScriptContext, plain: Plain): Script {
     known,
     response.events.flatMap(({ kv }) => kv ?? []),
   );
-  if (peers.length < size) return become('watch', { size, peers } satisfies Waiting);
+  if (peers.length < size) return enterPhase('watch', { size, peers } satisfies Waiting);
   log(ctx, 'info', 'found all needed peers from discovery service', { clusterSize: size, 'found-peers': peers.length });
   return finish(ctx, peers.slice(0, size));
 }
 
-function finish(ctx: ScriptContext, peers: readonly Peer[]): Outcome {
+function finish(ctx: ScriptContext, peers: readonly Peer[]): PhaseResult {
   const cluster = peers.map(({ memberInfo }) => memberInfo).join(',');
   log(ctx, 'info', 'discovery joined cluster successfully', { cluster });
   say(ctx, { type: 'cluster', text: cluster });

@@ -1,7 +1,7 @@
 /** etcdctl as a program of the world: arguments and environment in, a running command out. */
 
 import { bytesOfText } from '#base/bytes.ts';
-import { DEFAULT_PROFILE, isFrom, profileOf, releaseOf, type Profile } from '#base/profile.ts';
+import { DEFAULT_PROFILE, isFrom, profileOf, releaseOf, type EtcdVersion } from '#base/profile.ts';
 import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { endpointCommand } from '#terminal/etcdctl/commands/endpoint.ts';
 import { alarmCommand, defragCommand } from '#terminal/etcdctl/commands/maintenance.ts';
@@ -61,7 +61,7 @@ function* version(ctx: ScriptContext): Script {
 }
 
 /** In etcdctl's own order, which its suggestions follow. */
-function buildTree(profile: Profile): Command {
+function buildTree(profile: EtcdVersion): Command {
   const newer = isFrom(profile, '3.5');
   const newest = isFrom(profile, '3.6');
   const children: readonly Command[] = [
@@ -86,12 +86,12 @@ function buildTree(profile: Profile): Command {
 }
 
 const TREES: Releases = { '3.4.23': buildTree('3.4.23'), '3.5': buildTree('3.5'), '3.6': buildTree('3.6') };
-const PHASES: Readonly<Record<Profile, ReadonlyMap<string, Phase>>> = {
+const PHASES: Readonly<Record<EtcdVersion, ReadonlyMap<string, Phase>>> = {
   '3.4.23': new Map([...collectPhases(TREES['3.4.23']), ...V2_PHASES]),
   '3.5': new Map([...collectPhases(TREES['3.5']), ...V2_PHASES]),
   '3.6': collectPhases(TREES['3.6']),
 };
-const pick = <T>(of: Readonly<Record<Profile, T>>, profile: string): T => of[profileOf(profile) ?? DEFAULT_PROFILE];
+const pick = <T>(of: Readonly<Record<EtcdVersion, T>>, profile: string): T => of[profileOf(profile) ?? DEFAULT_PROFILE];
 
 /** Commands that etcdutl has from 3.6 on. */
 const MOVED = { 'snapshot status': 'etcdutl snapshot status', 'snapshot restore': 'etcdutl snapshot restore' };

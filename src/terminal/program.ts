@@ -6,7 +6,7 @@
 
 import type { Bytes } from '#base/bytes.ts';
 import type { SimTime } from '#base/brand.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { FileAnswer, FileRequest } from '#terminal/file-request.ts';
 import type { ConnectionFailure, TlsClient } from '#base/tls/handshake.ts';
 
@@ -128,15 +128,15 @@ export type ProgramEffect =
 
 /** The new state and what to do. */
 export interface ProgramStep {
-  readonly state: Plain;
+  readonly state: Serializable;
   readonly effects: readonly ProgramEffect[];
 }
 
 export interface Program {
   start(start: ProgramStart): ProgramStep;
-  step(state: Plain, event: ProgramEvent, now: SimTime): ProgramStep;
+  step(state: Serializable, event: ProgramEvent, now: SimTime): ProgramStep;
   /** Whether it waits for its standard input in this state; undefined for one that never does. */
-  readonly reads?: (state: Plain) => boolean;
+  readonly reads?: (state: Serializable) => boolean;
 }
 
 /** Programs by the name that starts them. */

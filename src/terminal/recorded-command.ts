@@ -10,9 +10,9 @@ import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 import { flagBoolean, flagNumber, flagText, type FlagKind, type PlayWords } from '#terminal/play/play-flags.ts';
 import { readRecordedLaunch, recordedLaunchWords } from '#terminal/recorded-launch.ts';
-import type { PlayCommand, WorldCommand } from '#terminal/world-command.ts';
+import type { PlayCommand, SimCommand } from '#terminal/world-command.ts';
 
-type Recorded = Extract<WorldCommand, { readonly type: 'start' | 'stdin' | 'signal' | 'file' | 'launch' }>;
+type Recorded = Extract<SimCommand, { readonly type: 'start' | 'stdin' | 'signal' | 'file' | 'launch' }>;
 type Result = { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem;
 
 /** The client that `play exec` means without `--client`. */
@@ -39,7 +39,7 @@ export function recordedLine(command: Recorded): string {
   }
 }
 
-function execLine({ process, client, argv, env, stdin, columns }: Extract<WorldCommand, { readonly type: 'start' }>): string {
+function execLine({ process, client, argv, env, stdin, columns }: Extract<SimCommand, { readonly type: 'start' }>): string {
   const flags = [
     ...(client === CLIENT ? [] : [`--client=${client}`]),
     ...(columns === 0 ? [] : [`--columns=${columns}`]),
@@ -49,7 +49,7 @@ function execLine({ process, client, argv, env, stdin, columns }: Extract<WorldC
   return `play exec ${quoteWords([process, ...flags, '--', ...variables, ...argv])}`;
 }
 
-const world = (command: WorldCommand): Result => ({ type: 'ok', command: { type: 'world', command } });
+const sim = (command: SimCommand): Result => ({ type: 'ok', command: { type: 'world', command } });
 const problem = (message: string, column: number): SyntaxProblem => ({ type: 'error', message, column });
 const PROCESS_MAX = 64;
 
@@ -61,7 +61,7 @@ function readExec({ words, flags }: PlayWords, head: Word): Result {
   const variables = rest.slice(0, first).map(({ text }) => [text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1)] as const);
   const client = flagText(flags, 'client') ?? CLIENT;
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(client)) return problem(`${goQuote(client)} is no name of a client`, head.column);
-  return world({
+  return sim({
     type: 'start',
     process: process.text,
     client,
@@ -77,7 +77,7 @@ function readInput({ words, flags }: PlayWords, head: Word): Result {
   const end = flagBoolean(flags, 'end') ?? false;
   if (process === undefined || (text === undefined && !end)) return problem('play input needs a process, and a text or --end', head.column);
   if (extra !== undefined) return problem(`play input takes one text, not ${goQuote(extra.text)} too`, extra.column);
-  return world({ type: 'stdin', process: process.text, data: text?.text ?? '', end });
+  return sim({ type: 'stdin', process: process.text, data: text?.text ?? '', end });
 }
 
 function readSignal({ words }: PlayWords, head: Word): Result {
@@ -85,7 +85,7 @@ function readSignal({ words }: PlayWords, head: Word): Result {
   const known = (['INT', 'TERM', 'KILL'] as const).find((name) => name === signal?.text);
   if (process === undefined || known === undefined || extra !== undefined)
     return problem('play signal needs a process and INT, TERM or KILL', extra?.column ?? signal?.column ?? head.column);
-  return world({ type: 'signal', process: process.text, signal: known });
+  return sim({ type: 'signal', process: process.text, signal: known });
 }
 
 function readFile({ words, flags }: PlayWords, head: Word): Result {
@@ -97,12 +97,12 @@ function readFile({ words, flags }: PlayWords, head: Word): Result {
       action?.column ?? head.column,
     );
   if (extra !== undefined) return problem(`play file takes one text, not ${goQuote(extra.text)} too`, extra.column);
-  return world({ type: 'file', action: known, path: path.text, text: text?.text ?? '', base64: flagBoolean(flags, 'base64') ?? false });
+  return sim({ type: 'file', action: known, path: path.text, text: text?.text ?? '', base64: flagBoolean(flags, 'base64') ?? false });
 }
 
 function readLaunch({ words }: PlayWords, head: Word): Result {
   const read = readRecordedLaunch(words, head.column);
-  return read.type === 'error' ? read : world({ type: 'launch', flags: read.flags });
+  return read.type === 'error' ? read : sim({ type: 'launch', flags: read.flags });
 }
 
 /** Commands by name, with the flags that they know. */

@@ -4,12 +4,12 @@ import { expect, it } from 'vitest';
 import { parsePlay } from '#terminal/play/play-command.ts';
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
-import { anyWorldCommand } from '#terminal/testing/any-world-command.ts';
+import { anySimCommand } from '#terminal/testing/any-world-command.ts';
 import { scriptLine } from '#terminal/world-command-line.ts';
 
 it('every command has a line of a script that is read back as the same command, field for field', () => {
   fc.assert(
-    fc.property(anyWorldCommand, (given) => {
+    fc.property(anySimCommand, (given) => {
       const line = parseScenarioLine(`@1500001us ${scriptLine(given)}`);
       if (line.type !== 'line' || line.body.type !== 'command') throw new Error(`no command: ${scriptLine(given)}`);
       expect(line.atMicros).toBe(1_500_001);

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { parseShell } from '#terminal/shell/parse.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import { parsePlay } from '#terminal/play/play-command.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
-import { worldCommandLine } from '#terminal/world-command-line.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
+import { simCommandLine } from '#terminal/world-command-line.ts';
 
-const COMMANDS: readonly WorldCommand[] = [
+const COMMANDS: readonly SimCommand[] = [
   { type: 'kill', nodes: ['etcd-1', 'leader'], powerLoss: false },
   { type: 'kill', nodes: ['all'], powerLoss: true },
   { type: 'restart', nodes: ['2'] },
@@ -38,7 +38,7 @@ const COMMANDS: readonly WorldCommand[] = [
 ];
 
 describe('the line of a command', () => {
-  it.each(COMMANDS.map((command) => [worldCommandLine(command) ?? '', command] as const))(
+  it.each(COMMANDS.map((command) => [simCommandLine(command) ?? '', command] as const))(
     '%s is read back as the same command',
     (line, command) => {
       const words = playWords(line);
@@ -51,7 +51,7 @@ describe('the line of a command', () => {
   );
 
   it('of a program is what was typed, and input and signals are no lines', () => {
-    const start: WorldCommand = {
+    const start: SimCommand = {
       type: 'start',
       process: 'main/1',
       client: 'you',
@@ -60,13 +60,13 @@ describe('the line of a command', () => {
       stdin: undefined,
       columns: 80,
     };
-    const parsed = parseShell(worldCommandLine(start) ?? '');
+    const parsed = parseShell(simCommandLine(start) ?? '');
     const [command] = parsed.type === 'ok' ? parsed.script.commands.map((s) => s.command) : [];
     if (command?.type !== 'Command') throw new Error('not one command');
     expect([command.name?.value, ...command.args.map((a) => (a.type === 'Word' ? a.value : a.text))]).toEqual(start.argv);
     expect(command.prefix.map((p) => (p.type === 'Assignment' ? p.text : p.type))).toEqual(['ETCDCTL_API=3']);
-    expect(worldCommandLine({ type: 'signal', process: 'main/1', signal: 'INT' })).toBeUndefined();
-    expect(worldCommandLine({ type: 'stdin', process: 'main/1', data: 'x', end: false })).toBeUndefined();
+    expect(simCommandLine({ type: 'signal', process: 'main/1', signal: 'INT' })).toBeUndefined();
+    expect(simCommandLine({ type: 'stdin', process: 'main/1', data: 'x', end: false })).toBeUndefined();
   });
 
   it("is etcd's own for a launch", () => {
@@ -80,7 +80,7 @@ describe('the line of a command', () => {
       heartbeatMicros: 50_000,
       settings: { autoCompaction: { mode: 'periodic', retentionMicros: 1_500_000 }, leaseCheckpoint: true },
     } as const;
-    expect(worldCommandLine({ type: 'launch', flags })).toBe(
+    expect(simCommandLine({ type: 'launch', flags })).toBe(
       'etcd --name m4 --data-dir m4.etcd --initial-advertise-peer-urls http://127.0.0.1:2680 --initial-cluster m4=http://127.0.0.1:2680 ' +
         '--initial-cluster-state existing --force-new-cluster --heartbeat-interval=50 --auto-compaction-mode=periodic ' +
         '--auto-compaction-retention=1500ms --experimental-enable-lease-checkpoint=true',

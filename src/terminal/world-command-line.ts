@@ -4,7 +4,7 @@ import { launchWords } from '#terminal/launch-line.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 import { recordedLine } from '#terminal/recorded-command.ts';
 import { timeText as time } from '#terminal/text/time-text.ts';
-import type { LatencyRange, WorldCommand } from '#terminal/world-command.ts';
+import type { LatencyRange, SimCommand } from '#terminal/world-command.ts';
 
 /** A latency as a flag. */
 export const rangeText = (r: LatencyRange): string =>
@@ -22,7 +22,7 @@ function percent(share: number): string {
  * The line of a script, which is read back as the same command to the byte: it names what a visitor need not (process,
  * client, width, input).
  */
-export function scriptLine(command: WorldCommand): string {
+export function scriptLine(command: SimCommand): string {
   switch (command.type) {
     case 'start':
     case 'stdin':
@@ -31,12 +31,12 @@ export function scriptLine(command: WorldCommand): string {
     case 'launch':
       return recordedLine(command);
     default:
-      return worldCommandLine(command) ?? '';
+      return simCommandLine(command) ?? '';
   }
 }
 
 /** Undefined for input and signals, which are not lines. */
-export function worldCommandLine(command: WorldCommand): string | undefined {
+export function simCommandLine(command: SimCommand): string | undefined {
   switch (command.type) {
     case 'kill':
       return `play kill ${command.nodes.join(' ')}${command.at === undefined ? '' : ` --at ${command.at}`}${command.powerLoss ? ' --power-loss' : ''}${command.term === true ? ' --term' : ''}`;
@@ -84,7 +84,7 @@ export function worldCommandLine(command: WorldCommand): string | undefined {
   }
 }
 
-function fileLine({ action, path, text, base64 }: Extract<WorldCommand, { readonly type: 'file' }>): string {
+function fileLine({ action, path, text, base64 }: Extract<SimCommand, { readonly type: 'file' }>): string {
   switch (action) {
     case 'write':
     case 'append': {
@@ -100,7 +100,7 @@ function fileLine({ action, path, text, base64 }: Extract<WorldCommand, { readon
   }
 }
 
-function startLine({ node, changes }: Extract<WorldCommand, { readonly type: 'start-member' }>): string {
+function startLine({ node, changes }: Extract<SimCommand, { readonly type: 'start-member' }>): string {
   const flags: string[] = [];
   if (changes.forceNewCluster !== undefined) flags.push(`--force-new-cluster${changes.forceNewCluster ? '' : '=false'}`);
   if (changes.snapshotCount !== undefined) flags.push(`--snapshot-count ${changes.snapshotCount}`);
@@ -117,14 +117,14 @@ function startLine({ node, changes }: Extract<WorldCommand, { readonly type: 'st
 
 const flagOf = (name: string, on: boolean): string => (on ? `--${name}` : `--${name}=false`);
 
-function clockLine({ nodes, rate, jumpMicros }: Extract<WorldCommand, { readonly type: 'clock' }>): string {
+function clockLine({ nodes, rate, jumpMicros }: Extract<SimCommand, { readonly type: 'clock' }>): string {
   const flags: string[] = [];
   if (rate !== undefined) flags.push(`--rate ${rate}`);
   if (jumpMicros !== undefined) flags.push(`--jump=${jumpMicros < 0 ? '-' : ''}${time(Math.abs(jumpMicros))}`);
   return [`play clock ${nodes.join(' ')}`, ...flags].join(' ');
 }
 
-function linkLine({ from, to, both, settings }: Extract<WorldCommand, { readonly type: 'link' }>): string {
+function linkLine({ from, to, both, settings }: Extract<SimCommand, { readonly type: 'link' }>): string {
   const flags: string[] = [];
   if (settings.cut !== undefined) flags.push(flagOf('cut', settings.cut));
   if (settings.latency !== undefined) flags.push(`--latency ${rangeText(settings.latency)}`);
@@ -135,7 +135,7 @@ function linkLine({ from, to, both, settings }: Extract<WorldCommand, { readonly
   return [`play link ${from} ${both ? '<>' : '>'} ${to}`, ...flags].join(' ');
 }
 
-function diskLine({ nodes, settings }: Extract<WorldCommand, { readonly type: 'disk' }>): string {
+function diskLine({ nodes, settings }: Extract<SimCommand, { readonly type: 'disk' }>): string {
   const flags: string[] = [];
   if (settings.walLatency !== undefined) flags.push(`--latency ${rangeText(settings.walLatency)}`);
   if (settings.backendLatency !== undefined) flags.push(`--backend-latency ${rangeText(settings.backendLatency)}`);

@@ -5,7 +5,7 @@
 
 import type { BrokenRule } from '#base/broken-rule.ts';
 import type { DecisionName } from '#base/decision.ts';
-import type { Profile } from '#base/profile.ts';
+import type { EtcdVersion } from '#base/profile.ts';
 import type { LoadSettings } from '#terminal/load-settings.ts';
 import type { LaunchFlags, LaunchSettings } from '#terminal/launch.ts';
 
@@ -59,7 +59,7 @@ export interface DiskSettings {
  */
 export type RetryPolicy = 'none' | 'blind';
 
-export type WorldCommand =
+export type SimCommand =
   /** `powerLoss`: what was not flushed is gone too; otherwise only the process dies and written bytes stay. */
   | {
       readonly type: 'kill';
@@ -78,7 +78,7 @@ export type WorldCommand =
    */
   | { readonly type: 'crash'; readonly nodes: readonly NodeRef[]; readonly reason?: string }
   /** `etcd`: with the program of another release; one that runs is ended for it. */
-  | { readonly type: 'restart'; readonly nodes: readonly NodeRef[]; readonly etcd?: Profile }
+  | { readonly type: 'restart'; readonly nodes: readonly NodeRef[]; readonly etcd?: EtcdVersion }
   /**
    * Starts a member's process as an `etcd` command line would, in the place of its data directory; a name not known yet
    * gets a machine of its own.
@@ -177,7 +177,7 @@ export interface CertsSettings {
 
 /** A `play` line: something done to the world, or to the session that plays it. */
 export type PlayCommand =
-  | { readonly type: 'world'; readonly command: WorldCommand }
+  | { readonly type: 'world'; readonly command: SimCommand }
   | { readonly type: 'new'; readonly options: RunOptionsInput }
   | { readonly type: 'run'; readonly micros: number }
   | { readonly type: 'until'; readonly condition: string; readonly withinMicros: number }

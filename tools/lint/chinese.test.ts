@@ -8,9 +8,9 @@ const under = (folder: string, name: RegExp): readonly string[] =>
     .filter((path) => name.test(path))
     .map((path) => `${folder}/${path}`);
 
-const CATALOGUES = [...under('src/web/i18n/zh-CN', /\.ts$/), 'src/analysis/incident/messages/zh.ts'];
+const CATALOGS = [...under('src/web/i18n/zh-CN', /\.ts$/), 'src/analysis/incident/messages/zh.ts'];
 const LESSONS = under('content', /\.play$/);
-const LINES = [...CATALOGUES, ...LESSONS, 'docs/README.zh-CN.md'].flatMap((path) =>
+const LINES = [...CATALOGS, ...LESSONS, 'docs/README.zh-CN.md'].flatMap((path) =>
   readFileSync(new URL(path, ROOT), 'utf8')
     .split('\n')
     .map((text, at) => ({ place: `${path}:${at + 1}`, text })),
@@ -41,7 +41,7 @@ const GLOSSARY: readonly (readonly [avoided: RegExp, used: string])[] = [
 ];
 
 it('reads the catalogues and the lessons', () => {
-  expect(CATALOGUES.length).toBeGreaterThan(20);
+  expect(CATALOGS.length).toBeGreaterThan(20);
   expect(LESSONS.length).toBeGreaterThan(40);
 });
 

@@ -10,7 +10,7 @@
  */
 
 const NO_REASON = 'no reason given';
-const OUTSIDE_TESTS = 'outside of any test';
+const EXTERNAL_TESTS = 'outside of any test';
 
 /** Reads the output of `vitest-reporter.mjs`. A file that does not load counts as a failure. @returns {Count} */
 export function vitestReport({ modules, errors }) {
@@ -22,7 +22,7 @@ export function vitestReport({ modules, errors }) {
       ...modules.flatMap((module) => module.errors.map((message) => ({ name: module.file, message }))),
       // A test is still pending if its worker died.
       ...withState('failed', 'pending').map((test) => ({ name: test.name, message: test.errors.join('\n') || 'It did not finish.' })),
-      ...errors.map((message) => ({ name: OUTSIDE_TESTS, message })),
+      ...errors.map((message) => ({ name: EXTERNAL_TESTS, message })),
     ],
     skips: withState('skipped').map(({ note }) => note ?? NO_REASON),
     notices: [],
@@ -43,7 +43,7 @@ export function playwrightReport({ errors, suites }) {
     passed: withStatus('expected').length,
     failures: [
       ...withStatus('unexpected', 'flaky').map((test) => ({ name: test.name, message: messageOf(test) || 'It failed without a message.' })),
-      ...errors.map(({ message }) => ({ name: OUTSIDE_TESTS, message })),
+      ...errors.map(({ message }) => ({ name: EXTERNAL_TESTS, message })),
     ],
     skips: withStatus('skipped').map((test) => annotationsOf(test, 'skip')[0] ?? NO_REASON),
     notices: [...new Set(tests.flatMap((test) => annotationsOf(test, 'notice')))],

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { deflateRawSync, gunzipSync, gzipSync } from 'node:zlib';
 import { recordings } from '#node/cli/incident/recorded.ts';
-import { whatIs } from '#base/files/kind.ts';
-import { judgeHistory } from '#analysis/jepsen/judge.ts';
+import { detectFileType } from '#base/files/kind.ts';
+import { checkHistoryFile } from '#analysis/jepsen/judge.ts';
 import { shownHistory } from '#analysis/jepsen/shown-history.ts';
 import { readGivenRun } from '#runtime/share/link.ts';
 import { readRealSnapshot } from '#runtime/share/real-snapshot.ts';
@@ -11,7 +11,7 @@ import { answerLogs } from '#analysis/incident/answer.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { EXAMPLES } from '#analysis/reachability/examples.ts';
-import { judge } from '#analysis/reachability/judge.ts';
+import { checkReachability } from '#analysis/reachability/judge.ts';
 import { readDrawing } from '#analysis/reachability/read-drawing.ts';
 import { encodeRunSpec } from '#sim/run/spec.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
@@ -71,7 +71,7 @@ function acceptsLog(bytes: Buffer): boolean {
 
 function acceptsSketch(file: Buffer): boolean {
   const read = readDrawing(file.toString());
-  if (read.type === 'ok') judge(read.drawing, 100);
+  if (read.type === 'ok') checkReachability(read.drawing, 100);
   return read.type === 'ok';
 }
 
@@ -91,7 +91,7 @@ export const FILE_READERS: readonly FileReader[] = [
   {
     name: 'file type detection',
     samples: [...texts(SCENARIO), gzipSync(SCENARIO), Buffer.from(`\ufeff${SCENARIO}`, 'utf16le'), LESSON, RUN, LINK, ...HISTORIES],
-    accepts: (file) => whatIs(file).type !== 'problem',
+    accepts: (file) => detectFileType(file).type !== 'problem',
   },
   { name: 'scenarios', samples: texts(SCENARIO), accepts: (file) => loadScenario('a.play', file.toString(), PROGRAMS, 500).type === 'ok' },
   { name: 'lessons', samples: [LESSON], accepts: (file) => readLesson(file.toString()).type === 'ok' },
@@ -104,7 +104,7 @@ export const FILE_READERS: readonly FileReader[] = [
     accepts: (file) => readProgressFile(file.toString()).type === 'ok',
   },
   { name: 'logs', samples: LOGS, accepts: acceptsLog },
-  { name: 'histories', samples: HISTORIES, accepts: (file) => shownHistory(judgeHistory(file.toString())).type !== 'error' },
+  { name: 'histories', samples: HISTORIES, accepts: (file) => shownHistory(checkHistoryFile(file.toString())).type !== 'error' },
   { name: 'state sketches', samples: texts(...Object.values(EXAMPLES)), accepts: acceptsSketch },
   {
     name: 'snapshots',

@@ -3,7 +3,7 @@
  * a visitor does in the first minutes, and posts how it went. Nothing of the browser is driven from outside, so any
  * browser can be held to it that opens an address.
  */
-import { Visitor } from './visitor.ts';
+import { User } from './visitor.ts';
 import type { Told } from '../journey-server.ts';
 
 /** What was on the first page when it was left; kept for when the browser builds it anew. */
@@ -17,7 +17,7 @@ const SIZES = [
 ] as const;
 
 const parameters = new URLSearchParams(location.search);
-const visitor = new Visitor();
+const visitor = new User();
 
 async function tell(told: Told): Promise<void> {
   await fetch(`./told${location.search}`, { method: 'POST', body: JSON.stringify(told) });

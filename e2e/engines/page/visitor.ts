@@ -16,7 +16,7 @@ export interface Leader {
   readonly term: number;
 }
 
-export class Visitor {
+export class User {
   #frame = document.createElement('iframe');
 
   get #document(): Document {

@@ -13,7 +13,7 @@ import { playScenarioSync } from '#sim/scenario/driver.ts';
 import type { OutputSink } from '#sim/scenario/scenario.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import type { ScenarioFailure } from '#sim/scenario/scenario.ts';
-import type { Instant, World } from '#sim/world/world.ts';
+import type { StepBatch, Simulator } from '#sim/world/world.ts';
 
 /** What is asked only of a cluster that was mended at the end. */
 export const FINAL_PROPERTIES: ReadonlySet<Property> = new Set(['durability', 'equal-stores', 'hash-kv', 'liveness']);
@@ -37,7 +37,7 @@ export interface CheckedScenario {
   /** Gets the trace. */
   readonly trace?: TraceSink;
   /** Decides for members: called before each instant. */
-  readonly person?: (world: World, host: SyncNodeHost) => void;
+  readonly person?: (sim: Simulator, host: SyncNodeHost) => void;
 }
 
 export interface CheckedEnd {
@@ -51,9 +51,9 @@ export interface CheckedEnd {
 export function playChecked(scenario: CheckedScenario, host: SyncNodeHost): CheckedEnd {
   let checks: RunChecks | undefined;
   /** Played, and not looked at yet: its results are taken after the watcher was told. */
-  let pending: { readonly instant: Instant; readonly world: World } | undefined;
+  let pending: { readonly instant: StepBatch; readonly sim: Simulator } | undefined;
   const look = (begun: readonly number[] = []): void => {
-    if (pending !== undefined) checks?.look(pending.world, pending.instant, begun);
+    if (pending !== undefined) checks?.look(pending.sim, pending.instant, begun);
     pending = undefined;
   };
   const print = scenario.print ?? ((): void => undefined);
@@ -73,34 +73,34 @@ export function playChecked(scenario: CheckedScenario, host: SyncNodeHost): Chec
     },
     host,
     {
-      begun: (world) => {
+      begun: (sim) => {
         checks = new RunChecks(
-          world.core.slots.map(({ name }) => name),
+          sim.core.slots.map(({ name }) => name),
           host,
-          world.options.profile,
+          sim.options.profile,
           { disruption: scenario.disruption, clockRateMax: scenario.clockRateMax ?? 1 },
         );
-        checks.attach(world);
+        checks.attach(sim);
       },
-      due: (world) => scenario.person?.(world, host),
-      played: (instant, world) => {
+      due: (sim) => scenario.person?.(sim, host),
+      played: (instant, sim) => {
         look(instant.work.filter(({ ops }) => ops.some(({ type }) => type === 'start')).map(({ actor }) => actor));
-        pending = { instant, world };
+        pending = { instant, sim };
       },
     },
   );
   look();
   const violations = [...(checks?.violations ?? []), ...(checks?.checkClients() ?? [])];
-  if (scenario.atEnd !== 'nothing' && checks !== undefined) violations.push(...finalViolations(end.world, host, checks, scenario.atEnd));
-  return { violations, failure: end.failure, traceHash: end.world.traceHash().hash };
+  if (scenario.atEnd !== 'nothing' && checks !== undefined) violations.push(...finalViolations(end.sim, host, checks, scenario.atEnd));
+  return { violations, failure: end.failure, traceHash: end.sim.traceHash().hash };
 }
 
 /** What is wrong with the members' stores at the end of a run. */
-export function finalViolations(world: World, host: SyncNodeHost, checks: RunChecks, atEnd: 'mended' | 'if-level'): readonly Violation[] {
-  if (isLevel(world, checks.commitMax)) return checkStores(world, host, acknowledgedPuts(checks.history()));
+export function finalViolations(sim: Simulator, host: SyncNodeHost, checks: RunChecks, atEnd: 'mended' | 'if-level'): readonly Violation[] {
+  if (isLevel(sim, checks.commitMax)) return checkStores(sim, host, acknowledgedPuts(checks.history()));
   if (atEnd === 'if-level') return [];
-  const members = world.core.slots.map(({ name }) => name);
-  return [{ property: 'liveness', members, index: 0, at: world.now, detail: 'no level cluster after everything was mended' }];
+  const members = sim.core.slots.map(({ name }) => name);
+  return [{ property: 'liveness', members, index: 0, at: sim.now, detail: 'no level cluster after everything was mended' }];
 }
 
 /** Puts that a client was told to be done, of keys that were put once in the whole run. */

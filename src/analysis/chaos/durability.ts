@@ -5,11 +5,11 @@
 
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import { equalBytes, fromUtf8, utf8 } from '#base/bytes.ts';
-import { encodePlain, type Plain } from '#base/plain.ts';
+import { encodePlain, type Serializable } from '#base/plain.ts';
 import { presentMembers } from '#analysis/chaos/recovery.ts';
 import type { HashAnswer } from '#etcd/server/contract/inspection.ts';
 import type { SyncNodeHost } from '#sim/state/node-host.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** A put that a client was told to be done. Keys are written once. */
 export interface Acknowledged {
@@ -20,17 +20,17 @@ export interface Acknowledged {
 const KEYS_MAX = 1_000_000;
 
 /** Compares the stores of all members with each other and with what was acknowledged. The cluster must be level. */
-export function checkStores(world: World, host: SyncNodeHost, acknowledged: readonly Acknowledged[]): readonly Violation[] {
+export function checkStores(sim: Simulator, host: SyncNodeHost, acknowledged: readonly Acknowledged[]): readonly Violation[] {
   const violations: Violation[] = [];
-  let first: { readonly name: string; readonly store: Plain; readonly hash: string } | undefined;
-  for (const slot of presentMembers(world)) {
+  let first: { readonly name: string; readonly store: Serializable; readonly hash: string } | undefined;
+  for (const slot of presentMembers(sim)) {
     const store = host.inspect(slot.actor, { type: 'keys', key: utf8('\0'), rangeEnd: utf8('\0'), revision: 0, limit: KEYS_MAX });
     const revisions = revisionsOf(store);
     for (const { key, revision } of acknowledged) {
       const found = revisions.get(key);
       if (found === revision) continue;
       const detail = `${key} was acknowledged at revision ${revision}, ${found === undefined ? 'and is not there' : `and is there at revision ${found}`}`;
-      violations.push({ property: 'durability', members: [slot.name], index: 0, at: world.now, detail });
+      violations.push({ property: 'durability', members: [slot.name], index: 0, at: sim.now, detail });
       break;
     }
     const hash = hashOf(host.inspect(slot.actor, { type: 'hash', revision: 0 }));
@@ -40,7 +40,7 @@ export function checkStores(world: World, host: SyncNodeHost, acknowledged: read
         property: 'equal-stores',
         members: [first.name, slot.name],
         index: 0,
-        at: world.now,
+        at: sim.now,
         detail: 'the keys that they hold differ',
       });
     else if (first.hash !== hash)
@@ -48,7 +48,7 @@ export function checkStores(world: World, host: SyncNodeHost, acknowledged: read
         property: 'hash-kv',
         members: [first.name, slot.name],
         index: 0,
-        at: world.now,
+        at: sim.now,
         detail: `HashKV: ${first.hash} against ${hash}`,
       });
   }
@@ -56,7 +56,7 @@ export function checkStores(world: World, host: SyncNodeHost, acknowledged: read
 }
 
 /** The member's HashAnswer, as text. */
-function hashOf(answer: Plain): string {
+function hashOf(answer: Serializable): string {
   const { hash, revision, compactRevision } = answer as unknown as HashAnswer; // as said above
   return `${hash} at revision ${revision}, compacted at ${compactRevision}`;
 }
@@ -66,7 +66,7 @@ interface KeyAnswer {
   readonly modRevision: number | bigint;
 }
 
-function revisionsOf(store: Plain): ReadonlyMap<string, number> {
+function revisionsOf(store: Serializable): ReadonlyMap<string, number> {
   const keys = (store as { readonly keys?: readonly KeyAnswer[] } | undefined)?.keys ?? []; // the member's KeysAnswer
   return new Map(keys.map((k) => [fromUtf8(k.key), Number(k.modRevision)]));
 }

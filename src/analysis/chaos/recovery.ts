@@ -1,10 +1,10 @@
 /** The end of a run under faults: what mends everything, and whether the cluster has come back. */
 
-import type { Slot } from '#sim/state/slot.ts';
-import { leaderSlot } from '#sim/state/names.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { leaderSimMember } from '#sim/state/names.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** A healed cluster must have a leader and equal stores within this virtual time, µs. */
 export const RECOVERY_MICROS = 60_000_000;
@@ -13,9 +13,9 @@ export const RECOVERY_MICROS = 60_000_000;
 export const SETTLE_MICROS = 500_000;
 
 /** Mends the network and the disks, ends the clients and starts whoever does not run. */
-export const mendingCommands = (world: World, walLatency: RunOptions['walLatency']): readonly TimedCommand['command'][] => [
+export const mendingCommands = (sim: Simulator, walLatency: RunOptions['walLatency']): readonly TimedCommand['command'][] => [
   { type: 'heal', all: true },
-  ...[...world.core.clients.values()]
+  ...[...sim.core.clients.values()]
     .flatMap((client) => [...client.processes.keys()])
     .map((process) => ({ type: 'signal', process, signal: 'INT' }) as const),
   { type: 'thaw', nodes: ['all'] },
@@ -28,16 +28,16 @@ export const mendingCommands = (world: World, walLatency: RunOptions['walLatency
  * The members that belong to the cluster now, by the leader's word: who was removed does not count, nor who was added
  * and never started.
  */
-export function presentMembers({ core }: World): readonly Slot[] {
-  const leader = leaderSlot(core);
+export function presentMembers({ core }: Simulator): readonly SimMember[] {
+  const leader = leaderSimMember(core);
   const ids = new Set(leader?.cluster?.members.map(({ id }) => id));
   return core.slots.filter((slot) => slot === leader || (slot.status !== undefined && ids.has(slot.status.id.toString(16))));
 }
 
 /** Whether there is a leader and all members have applied the same, all that was ever committed included. */
-export function isLevel(world: World, commitMax: number): boolean {
-  if (leaderSlot(world.core) === undefined) return false;
-  const slots = presentMembers(world);
+export function isLevel(sim: Simulator, commitMax: number): boolean {
+  if (leaderSimMember(sim.core) === undefined) return false;
+  const slots = presentMembers(sim);
   const applied = new Set(slots.map((s) => (s.life === 'up' ? `${s.status?.applied ?? 0} ${s.status?.term ?? 0}` : s.name)));
   return applied.size === 1 && (slots[0]?.status?.applied ?? 0) >= commitMax;
 }

@@ -8,10 +8,10 @@ import { firstLine, scenarioLines, scenarioText } from '#analysis/chaos/scenario
 import { mixOfSeed, seedPlan } from '#analysis/chaos/seed-plan.ts';
 import { trafficOf } from '#analysis/chaos/traffic-plan.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 /** The run written as a scenario, and played. */
 function asScenario({ spec, endedAt }: ChaosResult) {
@@ -27,9 +27,9 @@ it('a chaos run replays from its recorded commands', () => {
     { seed: 4, options, mix: DEFAULT_MIX, micros: 5_000_000, writers: 1, traffic: trafficOf(4), sink },
     createEtcdHost(),
   );
-  const world = World.begin({ spec: once.spec, programs: LOAD_PROGRAMS });
-  playUntil(world, createEtcdHost(), once.endedAt);
-  expect(world.traceHash().hash).toBe(once.hash);
+  const sim = Simulator.begin({ spec: once.spec, programs: LOAD_PROGRAMS });
+  advanceTo(sim, createEtcdHost(), once.endedAt);
+  expect(sim.traceHash().hash).toBe(once.hash);
   expect(sink.count('role', 'became-leader')).toBeGreaterThan(0);
   expect(sink.count('message', 'MsgApp')).toBeGreaterThan(100);
 });
@@ -37,9 +37,9 @@ it('a chaos run replays from its recorded commands', () => {
 it('a chaos run in which single messages were faulted is written as a scenario with the same trace', () => {
   const once = runChaos(seedPlan(311, 3, 10_000_000, mixOfSeed(311)), createEtcdHost());
   expect(once.spec.commands.some(({ command }) => command.type === 'message')).toBe(true);
-  const { world, failure } = asScenario(once);
+  const { sim, failure } = asScenario(once);
   expect(failure).toBeUndefined();
-  expect(world.traceHash().hash).toBe(once.hash);
+  expect(sim.traceHash().hash).toBe(once.hash);
 });
 
 it('a chaos run in which clients were killed and began anew is written as a scenario with the same trace', () => {
@@ -48,7 +48,7 @@ it('a chaos run in which clients were killed and began anew is written as a scen
   expect(once.spec.commands.some(({ command }) => command.type === 'kill' && command.nodes.some((node) => !node.startsWith('etcd-')))).toBe(
     true,
   );
-  const { world, failure } = asScenario(once);
+  const { sim, failure } = asScenario(once);
   expect(failure).toBeUndefined();
-  expect(world.traceHash().hash).toBe(once.hash);
+  expect(sim.traceHash().hash).toBe(once.hash);
 });

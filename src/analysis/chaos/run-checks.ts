@@ -7,20 +7,20 @@ import { FORCED_FAILURE } from '#etcd/server/member/halt.ts';
 import type { ChangesAnswer } from '#etcd/server/contract/inspection.ts';
 import { describeEntry } from '#etcd/server/member/entry-label.ts';
 import { equalBytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { checkHistory } from '#analysis/checker/promises/all.ts';
 import type { History } from '#analysis/checker/history/operations.ts';
 import { LivenessMonitor } from '#analysis/checker/raft/liveness.ts';
 import { ReplayRecorder } from '#analysis/checker/history/replay-recorder.ts';
-import type { Replay } from '#analysis/checker/history/replay.ts';
+import type { ChangeLog } from '#analysis/checker/history/replay.ts';
 import { LiveChecks } from '#analysis/checker/live/all.ts';
 import { SafetyChecker, type LogCellProbe } from '#analysis/checker/raft/safety.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-import { isBegun, type Slot } from '#sim/state/slot.ts';
+import { isBegun, type SimMember } from '#sim/state/slot.ts';
 import type { SyncNodeHost } from '#sim/state/node-host.ts';
-import type { Instant, World } from '#sim/world/world.ts';
-import type { WorldListener } from '#sim/state/world-core.ts';
+import type { StepBatch, Simulator } from '#sim/world/world.ts';
+import type { SimListener } from '#sim/state/world-core.ts';
 
 /** Entries whose digest is remembered; a later one takes the place of an earlier one. */
 const DIGESTS_MAX = 1024;
@@ -39,7 +39,7 @@ export class RunChecks {
   readonly #live: LiveChecks;
   readonly #profile: string;
   readonly #clockRateMax: number;
-  #world: World | undefined;
+  #sim: Simulator | undefined;
 
   /**
    * @param names members in the order of their numbers
@@ -54,7 +54,7 @@ export class RunChecks {
   ) {
     this.#profile = profile;
     this.#clockRateMax = faults.clockRateMax;
-    this.#live = new LiveChecks(() => this.#world, profile, { keeps: true, clockRateMax: faults.clockRateMax });
+    this.#live = new LiveChecks(() => this.#sim, profile, { keeps: true, clockRateMax: faults.clockRateMax });
     this.listener = this.#live.listener;
     this.#liveness = new LivenessMonitor(faults);
     this.#safety = new SafetyChecker(names, {
@@ -67,18 +67,18 @@ export class RunChecks {
   }
 
   /** What the world must tell. */
-  readonly listener: Pick<Required<WorldListener>, 'call' | 'member'>;
+  readonly listener: Pick<Required<SimListener>, 'call' | 'member'>;
 
   /** Tells of which world it is, before its first instant. */
-  attach(world: World): void {
-    this.#world = world;
+  attach(sim: Simulator): void {
+    this.#sim = sim;
   }
 
   get commitMax(): number {
     return this.#safety.commitMax;
   }
 
-  get replay(): Replay {
+  get replay(): ChangeLog {
     return this.#replay.replay;
   }
 
@@ -111,19 +111,19 @@ export class RunChecks {
    * Looks at every member that took part in an instant that was just played.
    * @param begun members that began anew since: what is known of them is of their life before, and what answers is not
    */
-  look(world: World, instant: Instant, begun: readonly number[] = []): void {
-    this.#liveness.look(world);
+  look(sim: Simulator, instant: StepBatch, begun: readonly number[] = []): void {
+    this.#liveness.look(sim);
     for (const { actor } of instant.work) {
       if (begun.includes(actor)) continue;
-      const slot = world.core.slots[actor - 1];
+      const slot = sim.core.slots[actor - 1];
       if (slot === undefined) continue;
       if (slot.life === 'crashed' && this.#judged.get(actor) !== slot.incarnation && isDefect(slot))
-        this.#crashes.push({ property: 'crash', members: [slot.name], index: 0, at: world.now, detail: slot.crash ?? '' });
+        this.#crashes.push({ property: 'crash', members: [slot.name], index: 0, at: sim.now, detail: slot.crash ?? '' });
       if (slot.life === 'crashed') this.#judged.set(actor, slot.incarnation);
       else if (slot.life !== 'dead' && slot.status !== undefined) {
-        this.#live.look(world.now, slot);
-        this.#safety.observe(world.now, actor, slot.incarnation, slot.status, slot.name);
-        this.#replay.observe(world.now, actor, slot.name, slot.incarnation, slot.status);
+        this.#live.look(sim.now, slot);
+        this.#safety.observe(sim.now, actor, slot.incarnation, slot.status, slot.name);
+        this.#replay.observe(sim.now, actor, slot.name, slot.incarnation, slot.status);
       }
     }
   }
@@ -158,7 +158,7 @@ export interface CheckedFaults {
  * Whether a member must not have stopped: not for an assertion that was made to fail, not for a disk that fails or was
  * damaged on purpose, and not where it joins and is refused since the cluster changes meanwhile: it has no data yet.
  */
-function isDefect(slot: Slot): boolean {
+function isDefect(slot: SimMember): boolean {
   const { disk, ended } = slot;
   if (ended === 'assertion' && slot.crash?.startsWith(FORCED_FAILURE) === true) return false;
   if (ended === 'disk' && (disk.full || disk.failFsync)) return false;
@@ -166,9 +166,9 @@ function isDefect(slot: Slot): boolean {
   return isBegun(slot);
 }
 
-const entriesOf = (answer: Plain): readonly Entry[] => (answer as unknown as readonly Entry[] | undefined) ?? []; // the member's answer
+const entriesOf = (answer: Serializable): readonly Entry[] => (answer as unknown as readonly Entry[] | undefined) ?? []; // the member's answer
 
-const changesOf = (answer: Plain): ChangesAnswer => (answer as unknown as ChangesAnswer | undefined) ?? { changes: [] }; // the member's answer
+const changesOf = (answer: Serializable): ChangesAnswer => (answer as unknown as ChangesAnswer | undefined) ?? { changes: [] }; // the member's answer
 
 /** FNV-1a. */
 function digestOf(text: string): number {

@@ -19,12 +19,12 @@ import { fromUtf8 } from '#base/bytes.ts';
 import { createPrng } from '#base/prng.ts';
 import { extended } from '#base/plain.ts';
 import type { SyncNodeHost } from '#sim/state/node-host.ts';
-import { playInstant } from '#sim/hosts/player.ts';
+import { runNextStep } from '#sim/hosts/player.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { memberConfigs, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 export interface ChaosPlan {
   readonly seed: number;
@@ -39,7 +39,7 @@ export interface ChaosPlan {
   /** Gets the trace. */
   readonly sink?: TraceSink;
   /** Decides for members: called before each instant. */
-  readonly person?: (world: World, host: SyncNodeHost) => void;
+  readonly person?: (sim: Simulator, host: SyncNodeHost) => void;
 }
 
 /** What came about in a run. */
@@ -85,7 +85,7 @@ export function runChaos(plan: ChaosPlan, host: SyncNodeHost): ChaosResult {
 class ChaosRun {
   readonly #plan: ChaosPlan;
   readonly #host: SyncNodeHost;
-  readonly #world: World;
+  readonly #sim: Simulator;
   readonly #checks: RunChecks;
   readonly #more: Violation[] = [];
   readonly #acknowledged: Acknowledged[] = [];
@@ -108,19 +108,19 @@ class ChaosRun {
       output: (_process: string, _stderr: boolean, data: Uint8Array) => this.#hear(fromUtf8(data)),
     });
     const sink = plan.sink === undefined ? {} : { sink: plan.sink };
-    this.#world = World.begin({ spec: newRunSpec(plan.seed, plan.options), programs: LOAD_PROGRAMS, listener, ...sink });
-    this.#checks.attach(this.#world);
+    this.#sim = Simulator.begin({ spec: newRunSpec(plan.seed, plan.options), programs: LOAD_PROGRAMS, listener, ...sink });
+    this.#checks.attach(this.#sim);
   }
 
   run(): ChaosResult {
     this.#instant();
     this.#startWriters();
-    const end = this.#world.now + this.#plan.micros;
+    const end = this.#sim.now + this.#plan.micros;
     const { plan } = this.#plan.mix;
     if (plan === undefined) this.#rollDice(end);
-    else this.#follow(plan(this.#world, this.#random), end);
+    else this.#follow(plan(this.#sim, this.#random), end);
     if (this.#isClean()) this.#recover();
-    if (this.#isClean()) this.#more.push(...checkStores(this.#world, this.#host, this.#acknowledged));
+    if (this.#isClean()) this.#more.push(...checkStores(this.#sim, this.#host, this.#acknowledged));
     // After a fault of the members, what clients saw only follows from it.
     if (this.#isClean()) this.#more.push(...this.#checks.checkClients());
     return {
@@ -131,28 +131,28 @@ class ChaosRun {
       joins: this.#joined.size,
       installs: this.#installs,
       operations: this.#checks.history().operations.length,
-      spec: this.#world.spec(),
-      hash: this.#world.traceHash().hash,
+      spec: this.#sim.spec(),
+      hash: this.#sim.traceHash().hash,
       mendedAt: this.#mendedAt,
-      endedAt: this.#world.now,
+      endedAt: this.#sim.now,
     };
   }
 
   #rollDice(end: number): void {
     const { mix } = this.#plan;
-    while (this.#world.now < end && this.#isClean()) {
-      this.#playTo(Math.min(end, this.#world.now + quietMicros(mix, this.#random)));
+    while (this.#sim.now < end && this.#isClean()) {
+      this.#playTo(Math.min(end, this.#sim.now + quietMicros(mix, this.#random)));
       if (!this.#isClean()) return;
-      for (const command of drawFault(mix, this.#world, this.#random)) this.#submit(command);
+      for (const command of drawFault(mix, this.#sim, this.#random)) this.#submit(command);
     }
   }
 
   #follow(steps: ReturnType<GuidedPlan>, end: number): void {
-    for (let next = steps.next(); next.done !== true && this.#world.now < end && this.#isClean(); next = steps.next()) {
+    for (let next = steps.next(); next.done !== true && this.#sim.now < end && this.#isClean(); next = steps.next()) {
       for (const command of next.value.commands) this.#submit(command);
-      const limit = Math.min(end, this.#world.now + next.value.micros);
-      while (!next.value.holds() && this.#world.now < limit && this.#isClean())
-        this.#playTo(Math.min(limit, this.#world.nextInstantAt() ?? limit));
+      const limit = Math.min(end, this.#sim.now + next.value.micros);
+      while (!next.value.holds() && this.#sim.now < limit && this.#isClean())
+        this.#playTo(Math.min(limit, this.#sim.nextStepAt() ?? limit));
     }
   }
 
@@ -172,7 +172,7 @@ class ChaosRun {
   }
 
   #startWriters(): void {
-    const endpoints = this.#world.core.slots.flatMap((s) => s.config.clientUrls).map(endpointOf);
+    const endpoints = this.#sim.core.slots.flatMap((s) => s.config.clientUrls).map(endpointOf);
     const { traffic, seed } = this.#plan;
     if (traffic !== undefined) for (const command of trafficCommands(traffic, endpoints, seed)) this.#submit(command);
     for (let i = 0; i < this.#plan.writers; i++) {
@@ -196,23 +196,23 @@ class ChaosRun {
   }
 
   #submit(command: TimedCommand['command']): void {
-    if (this.#world.submit(command).type === 'ok') this.#instant();
+    if (this.#sim.submit(command).type === 'ok') this.#instant();
   }
 
   #playTo(at: number): void {
-    for (let next = this.#world.nextInstantAt(); next !== undefined && next <= at && this.#isClean(); next = this.#world.nextInstantAt())
+    for (let next = this.#sim.nextStepAt(); next !== undefined && next <= at && this.#isClean(); next = this.#sim.nextStepAt())
       this.#instant();
-    if (this.#isClean()) this.#world.advanceTo(simTime(at));
+    if (this.#isClean()) this.#sim.advanceTo(simTime(at));
   }
 
   /** Plays one instant and looks at every member that took part. */
   #instant(): void {
-    this.#plan.person?.(this.#world, this.#host);
-    const instant = playInstant(this.#world, this.#host);
+    this.#plan.person?.(this.#sim, this.#host);
+    const instant = runNextStep(this.#sim, this.#host);
     if (instant === undefined) return;
-    this.#checks.look(this.#world, instant);
+    this.#checks.look(this.#sim, instant);
     for (const { actor } of instant.work) {
-      const slot = this.#world.core.slots[actor - 1];
+      const slot = this.#sim.core.slots[actor - 1];
       if (slot?.life !== 'up' || slot.status === undefined) continue;
       this.#countInstall(actor, slot.incarnation, slot.status);
       if (slot.config.initialClusterState === 'existing') this.#joined.add(slot.status.id);
@@ -232,29 +232,29 @@ class ChaosRun {
 
   /** Mends everything, ends the writers, and waits until all members are level. */
   #recover(): void {
-    this.#mendedAt = this.#world.now;
-    for (const command of mendingCommands(this.#world, this.#plan.options.walLatency)) this.#submit(command);
-    const limit = this.#world.now + RECOVERY_MICROS;
-    let giveUpAt = this.#world.now + GIVE_UP_MICROS;
-    while (this.#isClean() && this.#world.now < limit) {
-      this.#playTo(this.#world.now + 100_000);
+    this.#mendedAt = this.#sim.now;
+    for (const command of mendingCommands(this.#sim, this.#plan.options.walLatency)) this.#submit(command);
+    const limit = this.#sim.now + RECOVERY_MICROS;
+    let giveUpAt = this.#sim.now + GIVE_UP_MICROS;
+    while (this.#isClean() && this.#sim.now < limit) {
+      this.#playTo(this.#sim.now + 100_000);
       // Who was added while all was well has to be started, or there may be no quorum.
-      for (const command of startAdded(this.#world)) this.#submit(command);
-      if (this.#world.now >= giveUpAt) {
-        for (const command of giveUpDamaged(this.#world)) this.#submit(command);
-        giveUpAt = this.#world.now + GIVE_UP_MICROS;
+      for (const command of startAdded(this.#sim)) this.#submit(command);
+      if (this.#sim.now >= giveUpAt) {
+        for (const command of giveUpDamaged(this.#sim)) this.#submit(command);
+        giveUpAt = this.#sim.now + GIVE_UP_MICROS;
       }
-      if (!isLevel(this.#world, this.#checks.commitMax)) continue;
+      if (!isLevel(this.#sim, this.#checks.commitMax)) continue;
       // HashKV may count what the physical pass of a compaction has yet to remove, as etcd's does.
-      this.#playTo(this.#world.now + SETTLE_MICROS);
-      if (isLevel(this.#world, this.#checks.commitMax)) return;
+      this.#playTo(this.#sim.now + SETTLE_MICROS);
+      if (isLevel(this.#sim, this.#checks.commitMax)) return;
     }
     if (this.#isClean())
       this.#more.push({
         property: 'liveness',
-        members: this.#world.core.slots.map((s) => s.name),
+        members: this.#sim.core.slots.map((s) => s.name),
         index: 0,
-        at: this.#world.now,
+        at: this.#sim.now,
         detail: `no level cluster ${RECOVERY_MICROS / 1_000_000} s after everything was mended`,
       });
   }

@@ -2,7 +2,7 @@
  * A recorded run as the lines of a scenario file, which does the same and can be read, played, shortened and changed.
  */
 
-import { worldCommandLine } from '#terminal/world-command-line.ts';
+import { simCommandLine } from '#terminal/world-command-line.ts';
 import { timeText } from '#terminal/text/time-text.ts';
 import { newLine } from '#sim/run/new-line.ts';
 import type { RunOptions } from '#sim/run/options.ts';
@@ -25,7 +25,7 @@ function commandLine(command: TimedCommand['command']): string | undefined {
     case 'launch':
       return undefined;
     default:
-      return worldCommandLine(command);
+      return simCommandLine(command);
   }
 }
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { completelyChecked } from '#analysis/decision-point/complete-checks.ts';
-import { decideAll, type Answer, type Decision } from '#analysis/decision-point/decide.ts';
-import type { Outcome } from '#analysis/decision-point/outcome.ts';
+import { decideAll, type Answer, type DecisionPoint } from '#analysis/decision-point/decide.ts';
+import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
 import { fallenIn, type PlayedRun } from '#analysis/decision-point/replay.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -13,9 +13,9 @@ function played(...lines: readonly string[]): PlayedRun {
   return { spec: loaded.spec, programs: PROGRAMS, base: undefined, until: loaded.end };
 }
 
-const ask = (run: PlayedRun, outcome: Outcome, seed = 1, most = 120): Answer => decideAll({ run, outcome, seed, most });
+const ask = (run: PlayedRun, outcome: TargetOutcome, seed = 1, most = 120): Answer => decideAll({ run, outcome, seed, most });
 
-function decided(run: PlayedRun, outcome: Outcome): Decision {
+function decided(run: PlayedRun, outcome: TargetOutcome): DecisionPoint {
   const answer = ask(run, outcome);
   if (answer.type !== 'decided') throw new Error('the run does not come to that');
   return answer;
@@ -31,7 +31,7 @@ const ELECTION = played(
   'play until "leader" --within 10s',
   'play run 100ms',
 );
-const FIRST: Outcome = { type: 'leader', member: 'etcd-1', term: 3 };
+const FIRST: TargetOutcome = { type: 'leader', member: 'etcd-1', term: 3 };
 
 describe('when an outcome was decided', () => {
   it('is found of a violation that only the complete checks see', () => {

@@ -6,7 +6,7 @@
 
 import { evenly, RISE_MIN, sampleCurve, steepest, type Point } from '#analysis/decision-point/curve.ts';
 import { isIntervention } from '#analysis/decision-point/interventions.ts';
-import type { Outcome } from '#analysis/decision-point/outcome.ts';
+import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
 import { courseOf, replaysFrom, type Line, type PlayedRun } from '#analysis/decision-point/replay.ts';
 import { createPrng } from '#base/prng.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
@@ -51,7 +51,7 @@ export interface DecisiveStep {
   readonly interventions: readonly TimedCommand[];
 }
 
-export interface Decision {
+export interface DecisionPoint {
   readonly type: 'decided';
   /** When the outcome was there, virtual µs. */
   readonly outcomeAt: number;
@@ -63,7 +63,7 @@ export interface Decision {
 }
 
 /** `absent`: played again, the run does not come to that outcome. */
-export type Answer = Decision | { readonly type: 'absent' };
+export type Answer = DecisionPoint | { readonly type: 'absent' };
 
 /** Replays done, and how many there will be at most. */
 export interface Progress {
@@ -73,7 +73,7 @@ export interface Progress {
 
 export interface Question {
   readonly run: PlayedRun;
-  readonly outcome: Outcome;
+  readonly outcome: TargetOutcome;
   /** Of the luck that replays have; the same gives the same answer. */
   readonly seed: number;
   /** Replays at most. */

@@ -8,10 +8,10 @@ import { LiveChecks } from '#analysis/checker/live/all.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 import { Condition, type ConditionSetup } from '#sim/conditions/condition.ts';
 import type { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { isRunning, type WorldListener } from '#sim/state/world-core.ts';
-import type { Instant, World } from '#sim/world/world.ts';
+import { isRunning, type SimListener } from '#sim/state/world-core.ts';
+import type { StepBatch, Simulator } from '#sim/world/world.ts';
 
-export type Outcome =
+export type TargetOutcome =
   /** A guarantee fell. */
   | { readonly type: 'guarantee'; readonly property: Property }
   /** The complete checks find a guarantee broken, as they did in the run at a virtual time (µs). */
@@ -34,10 +34,10 @@ export type EtcdHost = ReturnType<typeof createEtcdHost>;
  * their weight.
  */
 export interface CompleteChecks {
-  readonly listener: Pick<WorldListener, 'call' | 'member'>;
-  readonly attach: (world: World, host: EtcdHost) => void;
-  readonly look: (world: World, instant: Instant) => void;
-  readonly violations: (world: World, host: EtcdHost) => readonly Violation[];
+  readonly listener: Pick<SimListener, 'call' | 'member'>;
+  readonly attach: (sim: Simulator, host: EtcdHost) => void;
+  readonly look: (sim: Simulator, instant: StepBatch) => void;
+  readonly violations: (sim: Simulator, host: EtcdHost) => readonly Violation[];
 }
 
 type Predicate = ConditionSetup['predicate'];
@@ -50,30 +50,30 @@ const isAboutChecks = (asked: Predicate): boolean =>
 /**
  * Whether guarantees are watched for it: then what came before counts, and the run has to be heard from its beginning.
  */
-export const hasChecks = (outcome: Outcome): boolean =>
+export const hasChecks = (outcome: TargetOutcome): boolean =>
   outcome.type === 'guarantee' || outcome.type === 'checked' || (outcome.type === 'condition' && isAboutChecks(outcome.condition));
 
 /** Mutable; one for each course of a run. */
 export class OutcomeWatch {
-  readonly #outcome: Outcome;
+  readonly #outcome: TargetOutcome;
   readonly #checks: LiveChecks | undefined;
   readonly #complete: CompleteChecks | undefined;
   readonly #condition: Condition | undefined;
-  #world: World | undefined;
+  #sim: Simulator | undefined;
   /** How the call ended that is asked about. */
   #refused: boolean | undefined;
 
-  constructor(outcome: Outcome, profile: string) {
+  constructor(outcome: TargetOutcome, profile: string) {
     this.#outcome = outcome;
     const { type } = outcome;
     if (type === 'checked') this.#complete = outcome.createChecks();
-    else if (hasChecks(outcome)) this.#checks = new LiveChecks(() => this.#world, profile, { keeps: false, clockRateMax: 1 });
+    else if (hasChecks(outcome)) this.#checks = new LiveChecks(() => this.#sim, profile, { keeps: false, clockRateMax: 1 });
     const violations = (): readonly string[] => this.#checks?.board.violations.map(({ property }) => property) ?? [];
     if (type === 'condition') this.#condition = new Condition({ predicate: outcome.condition, since: 'first-look', violations });
   }
 
   /** What the world must tell. */
-  get listener(): Pick<WorldListener, 'call' | 'member'> {
+  get listener(): Pick<SimListener, 'call' | 'member'> {
     const outcome = this.#outcome;
     if (outcome.type !== 'refused') return (this.#complete ?? this.#checks)?.listener ?? {};
     return {
@@ -86,38 +86,38 @@ export class OutcomeWatch {
   }
 
   /** The course begins. */
-  attach(world: World, host: EtcdHost): void {
-    this.#complete?.attach(world, host);
+  attach(sim: Simulator, host: EtcdHost): void {
+    this.#complete?.attach(sim, host);
   }
 
   /** An instant of the recorded run was played, whose outcome is known. */
-  pass(world: World, instant: Instant): void {
+  pass(sim: Simulator, instant: StepBatch): void {
     const { work } = instant;
-    this.#complete?.look(world, instant);
-    this.#world = world;
+    this.#complete?.look(sim, instant);
+    this.#sim = sim;
     this.#condition?.played(work.map(({ actor }) => actor));
     if (this.#checks === undefined) return;
     for (const { actor } of work) {
-      const slot = world.core.slots[actor - 1];
-      if (slot !== undefined) this.#checks.look(world.played, slot);
+      const slot = sim.core.slots[actor - 1];
+      if (slot !== undefined) this.#checks.look(sim.played, slot);
     }
   }
 
   /** An instant was played. @returns whether it came out so; undefined while that is open */
-  look(world: World, host: EtcdHost, instant: Instant): boolean | undefined {
-    this.pass(world, instant);
+  look(sim: Simulator, host: EtcdHost, instant: StepBatch): boolean | undefined {
+    this.pass(sim, instant);
     const outcome = this.#outcome;
     switch (outcome.type) {
       case 'guarantee':
         return this.#checks?.board.standing(outcome.property)?.violation === undefined ? undefined : true;
       case 'leader':
-        return firstLeader(world, outcome);
+        return firstLeader(sim, outcome);
       case 'entry': {
-        const term = committedTerm(world, host, outcome.index);
+        const term = committedTerm(sim, host, outcome.index);
         return term === undefined ? undefined : (term === outcome.term) === (outcome.fate === 'kept');
       }
       case 'failed': {
-        const end = world.core.exits.get(outcome.process);
+        const end = sim.core.exits.get(outcome.process);
         return end === undefined ? undefined : end.code !== 0;
       }
       case 'refused':
@@ -129,36 +129,36 @@ export class OutcomeWatch {
   }
 
   /** Whether it came out so, of a course that was played to its end while that was open. */
-  endsSo(world: World, host: EtcdHost): boolean {
+  endsSo(sim: Simulator, host: EtcdHost): boolean {
     const outcome = this.#outcome;
-    if (outcome.type !== 'checked') return this.holds(world, host);
-    return this.#complete?.violations(world, host).some(({ property }) => property === outcome.property) === true;
+    if (outcome.type !== 'checked') return this.holds(sim, host);
+    return this.#complete?.violations(sim, host).some(({ property }) => property === outcome.property) === true;
   }
 
   /** Whether a condition holds now; false for any other outcome. */
-  holds(world: World, host: EtcdHost): boolean {
+  holds(sim: Simulator, host: EtcdHost): boolean {
     const condition = this.#condition;
     if (condition === undefined) return false;
     for (;;) {
-      const look = condition.look(world);
+      const look = condition.look(sim);
       if (look.type === 'value') return look.holds;
       for (const question of look.questions) {
-        const slot = world.core.slots[question.actor - 1];
+        const slot = sim.core.slots[question.actor - 1];
         condition.answer(question, slot !== undefined && isRunning(slot) ? host.inspect(question.actor, question.inspection) : undefined);
       }
     }
   }
 }
 
-function firstLeader(world: World, { member, term }: { readonly member: string; readonly term: number }): boolean | undefined {
-  const leaders = world.core.slots.filter((slot) => isRunning(slot) && slot.status?.role === 'leader' && slot.status.term >= term);
+function firstLeader(sim: Simulator, { member, term }: { readonly member: string; readonly term: number }): boolean | undefined {
+  const leaders = sim.core.slots.filter((slot) => isRunning(slot) && slot.status?.role === 'leader' && slot.status.term >= term);
   const first = leaders.toSorted((a, b) => (a.status?.term ?? 0) - (b.status?.term ?? 0))[0];
   return first === undefined ? undefined : first.name === member;
 }
 
 /** Term of the entry that is committed at an index; undefined while there is none. */
-function committedTerm(world: World, host: EtcdHost, index: number): number | undefined {
-  for (const slot of world.core.slots) {
+function committedTerm(sim: Simulator, host: EtcdHost, index: number): number | undefined {
+  for (const slot of sim.core.slots) {
     if (!isRunning(slot) || (slot.status?.commit ?? 0) < index) continue;
     const term = termAt(host, slot.actor, index);
     if (term !== undefined) return term;

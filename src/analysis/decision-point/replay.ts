@@ -2,21 +2,21 @@
 
 import { LiveChecks } from '#analysis/checker/live/all.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
-import { hasChecks, termAt, OutcomeWatch, type EtcdHost, type Outcome } from '#analysis/decision-point/outcome.ts';
+import { hasChecks, termAt, OutcomeWatch, type EtcdHost, type TargetOutcome } from '#analysis/decision-point/outcome.ts';
 import { isIntervention } from '#analysis/decision-point/interventions.ts';
 import { eventId, simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { playInstant } from '#sim/hosts/player.ts';
+import { runNextStep } from '#sim/hosts/player.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { restoreCheckpoint, takeCheckpoint, type Checkpoint } from '#sim/world/checkpoint.ts';
-import { World, type WorldSetup } from '#sim/world/world.ts';
+import { Simulator, type SimSetup } from '#sim/world/world.ts';
 import { forEachRecord } from '#etcd/trace/event.ts';
 
 /** A run that was played. */
 export interface PlayedRun {
   readonly spec: RunSpec;
-  readonly programs: WorldSetup['programs'];
+  readonly programs: SimSetup['programs'];
   /** Where replays begin; undefined: at the beginning of the run. */
   readonly base: Checkpoint | undefined;
   /** Nothing later is looked at, virtual µs. */
@@ -24,7 +24,7 @@ export interface PlayedRun {
 }
 
 /** The run up to its outcome. */
-export interface Course {
+export interface BaselineRun {
   /**
    * Times of its instants from the first that can be asked about, up to the last that the outcome may turn on. Virtual
    * µs.
@@ -46,32 +46,32 @@ const LONGER = 3;
 export function beginCourse(
   { spec, programs, base }: PlayedRun,
   watch: Pick<OutcomeWatch, 'listener'> & Partial<Pick<OutcomeWatch, 'attach'>>,
-): { readonly world: World; readonly host: EtcdHost } {
+): { readonly sim: Simulator; readonly host: EtcdHost } {
   const host = createEtcdHost();
   const setup = { spec, programs, listener: watch.listener };
-  const world = base === undefined ? World.begin(setup) : restoreCheckpoint(setup, base, host);
-  watch.attach?.(world, host);
-  return { host, world };
+  const sim = base === undefined ? Simulator.begin(setup) : restoreCheckpoint(setup, base, host);
+  watch.attach?.(sim, host);
+  return { host, sim };
 }
 
 /** Plays the run as it was, up to its outcome; undefined if that does not come. */
-export function courseOf(run: PlayedRun, outcome: Outcome): Course | undefined {
+export function courseOf(run: PlayedRun, outcome: TargetOutcome): BaselineRun | undefined {
   const watch = new OutcomeWatch(outcome, run.spec.options.profile);
-  const { world, host } = beginCourse(run, watch);
+  const { sim, host } = beginCourse(run, watch);
   const instants: number[] = [];
   const commandsTo = (at: number): readonly TimedCommand[] => run.spec.commands.filter((command) => command.at <= at);
   let begun = outcome.type !== 'entry';
   // A condition is there from when on it holds to the end.
   let since: number | undefined;
-  for (let next = world.nextInstantAt(); next !== undefined && next <= run.until; next = world.nextInstantAt()) {
-    const instant = playInstant(world, host);
+  for (let next = sim.nextStepAt(); next !== undefined && next <= run.until; next = sim.nextStepAt()) {
+    const instant = runNextStep(sim, host);
     if (instant === undefined) break;
     // Before an entry was written there is nothing that could be lost.
-    begun ||= outcome.type === 'entry' && world.core.slots.some(({ actor }) => termAt(host, actor, outcome.index) === outcome.term);
-    if (begun) instants.push(world.played);
-    const came = watch.look(world, host, instant);
-    if (came !== undefined) return came ? { instants, outcomeAt: world.played, commands: commandsTo(world.played) } : undefined;
-    since = watch.holds(world, host) ? (since ?? instants.length) : undefined;
+    begun ||= outcome.type === 'entry' && sim.core.slots.some(({ actor }) => termAt(host, actor, outcome.index) === outcome.term);
+    if (begun) instants.push(sim.played);
+    const came = watch.look(sim, host, instant);
+    if (came !== undefined) return came ? { instants, outcomeAt: sim.played, commands: commandsTo(sim.played) } : undefined;
+    since = watch.holds(sim, host) ? (since ?? instants.length) : undefined;
   }
   if (outcome.type === 'checked') since = instants.filter((at) => at <= outcome.at).length;
   if (since === undefined) return undefined;
@@ -84,14 +84,14 @@ export function courseOf(run: PlayedRun, outcome: Outcome): Course | undefined {
 
 /** The first guarantee that falls in a run, or a certain one if it does; undefined if none does. */
 export function fallenIn(run: PlayedRun, property?: string): Property | undefined {
-  const seen: { world?: World } = {};
-  const checks = new LiveChecks(() => seen.world, run.spec.options.profile, { keeps: false, clockRateMax: 1 });
-  const { world, host } = beginCourse(run, checks);
-  seen.world = world;
-  for (let next = world.nextInstantAt(); next !== undefined && next <= run.until; next = world.nextInstantAt()) {
-    for (const { actor } of playInstant(world, host)?.work ?? []) {
-      const slot = world.core.slots[actor - 1];
-      if (slot !== undefined) checks.look(world.played, slot);
+  const seen: { sim?: Simulator } = {};
+  const checks = new LiveChecks(() => seen.sim, run.spec.options.profile, { keeps: false, clockRateMax: 1 });
+  const { sim, host } = beginCourse(run, checks);
+  seen.sim = sim;
+  for (let next = sim.nextStepAt(); next !== undefined && next <= run.until; next = sim.nextStepAt()) {
+    for (const { actor } of runNextStep(sim, host)?.work ?? []) {
+      const slot = sim.core.slots[actor - 1];
+      if (slot !== undefined) checks.look(sim.played, slot);
     }
   }
   return checks.board.violations.find((found) => property === undefined || found.property === property)?.property;
@@ -99,8 +99,8 @@ export function fallenIn(run: PlayedRun, property?: string): Property | undefine
 
 export interface Replay {
   readonly run: PlayedRun;
-  readonly course: Course;
-  readonly outcome: Outcome;
+  readonly course: BaselineRun;
+  readonly outcome: TargetOutcome;
   readonly line: Line;
 }
 
@@ -113,53 +113,52 @@ export function replaysFrom({ run, course, outcome, line }: Replay, at: number):
   let there: Checkpoint | undefined;
   return (seed) => {
     const watch = new OutcomeWatch(outcome, run.spec.options.profile);
-    const { world, host } = beginCourse({ ...played, base: there ?? run.base }, watch);
-    while (there === undefined && (world.nextInstantAt() ?? Infinity) <= at) {
-      const instant = playInstant(world, host);
-      if (instant !== undefined) watch.pass(world, instant);
+    const { sim, host } = beginCourse({ ...played, base: there ?? run.base }, watch);
+    while (there === undefined && (sim.nextStepAt() ?? Infinity) <= at) {
+      const instant = runNextStep(sim, host);
+      if (instant !== undefined) watch.pass(sim, instant);
     }
-    if (!hasChecks(outcome)) there ??= takeCheckpoint(world, host);
-    return playOn({ run, course, outcome, line }, { world, host, watch }, seed);
+    if (!hasChecks(outcome)) there ??= takeCheckpoint(sim, host);
+    return playOn({ run, course, outcome, line }, { sim, host, watch }, seed);
   };
 }
 
-interface Standing {
-  readonly world: World;
+interface PropertyStatus {
+  readonly sim: Simulator;
   readonly host: EtcdHost;
   readonly watch: OutcomeWatch;
 }
 
 /** Takes another course from where the run stands. */
-function playOn({ run, course, outcome, line }: Replay, { world, host, watch }: Standing, seed: number): boolean {
+function playOn({ run, course, outcome, line }: Replay, { sim, host, watch }: PropertyStatus, seed: number): boolean {
   const { spec } = run;
-  const next = (): number => world.nextInstantAt() ?? Infinity;
-  const { slots } = world.core;
+  const next = (): number => sim.nextStepAt() ?? Infinity;
+  const { slots } = sim.core;
   // A message that was sent later is another one in another course.
   const isThere = ({ command }: TimedCommand): boolean =>
     command.type !== 'message' || slots.some(({ actor, nextEvent }) => isEventBefore(command.event, actor, nextEvent));
-  world.divert(seed, (timed) => isThere(timed) && (line === 'recorded' || !isIntervention(timed.command, spec.options)));
+  sim.divert(seed, (timed) => isThere(timed) && (line === 'recorded' || !isIntervention(timed.command, spec.options)));
   for (const { actor } of slots) host.machine(actor)?.reseed(seed);
-  const later = (course.instants.at(-1) ?? world.now) + LONGER * spec.options.electionMicros;
+  const later = (course.instants.at(-1) ?? sim.now) + LONGER * spec.options.electionMicros;
   const end = outcome.type === 'condition' ? run.until : outcome.type === 'checked' ? Math.max(run.until, later) : later;
   while (next() <= end) {
-    const instant = playInstant(world, host);
-    const came = instant && watch.look(world, host, instant);
+    const instant = runNextStep(sim, host);
+    const came = instant && watch.look(sim, host, instant);
     if (came !== undefined) return came;
   }
-  if (end > world.now) world.advanceTo(simTime(end));
-  return watch.endsSo(world, host);
+  if (end > sim.now) sim.advanceTo(simTime(end));
+  return watch.endsSo(sim, host);
 }
 
 const isEventBefore = (event: number, actor: number, next: number): boolean => event >= eventId(actor, 0) && event < eventId(actor, next);
 
 /** What the run itself wrote into its trace after one instant and up to another (virtual µs). */
-export function recordsBetween(run: PlayedRun, after: number, to: number): { readonly world: World; readonly records: readonly Bytes[] } {
+export function recordsBetween(run: PlayedRun, after: number, to: number): { readonly sim: Simulator; readonly records: readonly Bytes[] } {
   const records: Bytes[] = [];
-  const { world, host } = beginCourse(run, { listener: {} });
-  for (let next = world.nextInstantAt(); next !== undefined && next <= to; next = world.nextInstantAt()) {
-    playInstant(world, host);
-    if (world.played > after)
-      for (const block of world.core.trace.blocksAt(world.played)) forEachRecord(block, (record) => records.push(record));
+  const { sim, host } = beginCourse(run, { listener: {} });
+  for (let next = sim.nextStepAt(); next !== undefined && next <= to; next = sim.nextStepAt()) {
+    runNextStep(sim, host);
+    if (sim.played > after) for (const block of sim.core.trace.blocksAt(sim.played)) forEachRecord(block, (record) => records.push(record));
   }
-  return { world, records };
+  return { sim, records };
 }

@@ -3,7 +3,7 @@
 import type { Incident } from '#analysis/incident/incident.ts';
 import { quoteLines, type Quotes } from '#analysis/incident/log/quote-lines.ts';
 import type { GivenLog, LogProblem, ReadingProgress } from '#analysis/incident/log/read-logs.ts';
-import { tellIncident } from '#analysis/incident/tell.ts';
+import { analyzeIncident } from '#analysis/incident/tell.ts';
 
 export type IncidentAnswer =
   | {
@@ -23,7 +23,7 @@ export function* answerLogs(given: readonly GivenLog[], year: number): Generator
   let logs = given;
   const passedOver: string[] = [];
   for (;;) {
-    const told = yield* tellIncident(logs, year);
+    const told = yield* analyzeIncident(logs, year);
     if (told.type === 'ok') return { type: 'told', incident: told.incident, quotes: yield* quoteLines(logs, told.incident), passedOver };
     const { file, problem } = told;
     if (logs.length === 1 || (problem.type !== 'no-log' && problem.type !== 'empty')) return told;

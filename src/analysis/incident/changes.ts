@@ -4,7 +4,7 @@
  */
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
-import type { Sign } from '#analysis/incident/log/members.ts';
+import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { eventOf, within, type LogRecord } from '#analysis/incident/record.ts';
 
 /** Members of a configuration → whether each is a learner. */
@@ -16,10 +16,15 @@ interface Change {
   readonly what: 'member-add' | 'member-remove' | 'member-promote';
   readonly member: string;
   readonly isLearner: boolean;
-  readonly sign: Sign;
+  readonly sign: LogObservation;
 }
 
-function* differences(before: Configuration, after: Configuration, sign: Sign, nameOf: (id: string) => string): Generator<Change> {
+function* differences(
+  before: Configuration,
+  after: Configuration,
+  sign: LogObservation,
+  nameOf: (id: string) => string,
+): Generator<Change> {
   const change = (what: Change['what'], id: string, isLearner = false): Change => ({
     key: `${what} ${id}`,
     what,
@@ -82,7 +87,7 @@ export function findChanges(record: LogRecord): readonly IncidentEvent[] {
 
 /** The first alarm of a kind in one log is the first one in every log. */
 export function findAlarms(record: LogRecord): readonly IncidentEvent[] {
-  const byKey = new Map<string, Sign[]>();
+  const byKey = new Map<string, LogObservation[]>();
   const counts = new Map<string, number>();
   const newest = new Map<string, { readonly state: string; readonly key: string }>();
   for (const sign of record.all('alarm')) {

@@ -6,21 +6,21 @@
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import { leadershipAt, type Leadership } from '#analysis/incident/leaders.ts';
 import { isDown } from '#analysis/incident/lives.ts';
-import type { Sign } from '#analysis/incident/log/members.ts';
+import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { eventOf, findFrom, within, type LogRecord } from '#analysis/incident/record.ts';
 
 /** A time in which a member ran without a leader. */
 interface Alone {
   readonly member: string;
   /** Each attempt to be elected, and the end of its own leadership for want of answers. */
-  readonly troubles: readonly Sign[];
+  readonly troubles: readonly LogObservation[];
   readonly from: number;
   /** Infinity: the log ends before that is over. */
   readonly to: number;
 }
 
-const isTrouble = ({ told }: Sign): boolean => told.type === 'campaign' || told.type === 'no-quorum';
-const isOver = ({ told }: Sign): boolean =>
+const isTrouble = ({ told }: LogObservation): boolean => told.type === 'campaign' || told.type === 'no-quorum';
+const isOver = ({ told }: LogObservation): boolean =>
   told.type === 'leader' ||
   told.type === 'boot' ||
   told.type === 'start' ||
@@ -29,7 +29,7 @@ const isOver = ({ told }: Sign): boolean =>
 
 function timesAlone(record: LogRecord, member: string): readonly Alone[] {
   const all: Alone[] = [];
-  let troubles: Sign[] = [];
+  let troubles: LogObservation[] = [];
   const close = (to: number): void => {
     const first = troubles[0];
     if (first !== undefined) all.push({ member, troubles, from: first.at, to });
@@ -44,9 +44,9 @@ function timesAlone(record: LogRecord, member: string): readonly Alone[] {
 }
 
 /** Votes asked and given, answered and refused: who takes part in that reaches the other. */
-const TALK: readonly Sign['told']['type'][] = ['vote-heard', 'vote-given', 'vote-refused', 'higher-term', 'stream-up', 'leader'];
+const TALK: readonly LogObservation['told']['type'][] = ['vote-heard', 'vote-given', 'vote-refused', 'higher-term', 'stream-up', 'leader'];
 
-const talks = ({ told }: Sign): boolean => TALK.includes(told.type) && !(told.type === 'leader' && told.peer === '');
+const talks = ({ told }: LogObservation): boolean => TALK.includes(told.type) && !(told.type === 'leader' && told.peer === '');
 
 /**
  * Those who are alone together: they lost the leader at about one time, and answer each other while neither has one.
@@ -88,7 +88,7 @@ function whenCut(record: LogRecord, side: readonly Alone[]): { readonly from: nu
  * The first sign that a member reaches somebody of the other side again.
  * @param apart all who were cut off at some time
  */
-function contact(record: LogRecord, one: Alone, apart: readonly Alone[]): Sign | undefined {
+function contact(record: LogRecord, one: Alone, apart: readonly Alone[]): LogObservation | undefined {
   const timeout = record.electionTimeout;
   return findFrom(record.signs, one.from + timeout / 10, (sign) => {
     if (!talks(sign) || (sign.member === one.member) === (sign.about === one.member)) return false;

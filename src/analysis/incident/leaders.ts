@@ -1,7 +1,7 @@
 /** Who led when, and every attempt to. */
 
 import type { Election } from '#analysis/incident/incident.ts';
-import type { Sign } from '#analysis/incident/log/members.ts';
+import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { firstFrom, LogRecord, within } from '#analysis/incident/record.ts';
 
 /** A leader and its term; Raft has one at most in each. */
@@ -11,11 +11,11 @@ export interface Leadership {
   readonly at: number;
   /** -Infinity: it led already when the logs begin. */
   readonly from: number;
-  readonly signs: readonly Sign[];
+  readonly signs: readonly LogObservation[];
 }
 
 /** The term that a member was in, from whatever it said last. */
-function* termsOf(own: readonly Sign[]): Generator<readonly [Sign, number]> {
+function* termsOf(own: readonly LogObservation[]): Generator<readonly [LogObservation, number]> {
   let term = 0;
   for (const sign of own) {
     const { told } = sign;
@@ -62,9 +62,9 @@ export function findLeaderships(record: LogRecord): readonly Leadership[] {
 
 /** In order of their terms. */
 function byTerms(record: LogRecord): readonly Leadership[] {
-  const byTerm = new Map<number, Sign[]>();
+  const byTerm = new Map<number, LogObservation[]>();
   const leaders = new Map<number, string>();
-  const note = (term: number, leader: string, sign: Sign): void => {
+  const note = (term: number, leader: string, sign: LogObservation): void => {
     if (leaders.get(term) === undefined) leaders.set(term, leader);
     byTerm.set(term, [...(byTerm.get(term) ?? []), sign]);
   };
@@ -96,9 +96,9 @@ export const leadershipAt = (leaderships: readonly Leadership[], at: number): Le
   leaderships.findLast((leadership) => leadership.at <= at);
 
 interface Attempt {
-  readonly first: Sign;
+  readonly first: LogObservation;
   readonly term: number;
-  readonly signs: Sign[];
+  readonly signs: LogObservation[];
 }
 
 function outcomeOf(record: LogRecord, { first, signs }: Attempt, to: number): Election['outcome'] {
@@ -112,7 +112,7 @@ function outcomeOf(record: LogRecord, { first, signs }: Attempt, to: number): El
 
 function* attemptsOf(record: LogRecord, member: string): Generator<Election> {
   let open: Attempt | undefined;
-  const close = function* (to: Sign | undefined): Generator<Election> {
+  const close = function* (to: LogObservation | undefined): Generator<Election> {
     if (open === undefined) return;
     const until = to?.at ?? open.signs.at(-1)?.at ?? open.first.at;
     const { first, term, signs } = open;

@@ -1,7 +1,7 @@
 /** Starts, stops and kills: from what a process says itself, and from what the others saw of its connections. */
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
-import type { Sign } from '#analysis/incident/log/members.ts';
+import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { eventOf, findFrom, within, type LogRecord } from '#analysis/incident/record.ts';
 
 /** Milliseconds by which two machines may differ about one instant. */
@@ -12,16 +12,16 @@ const RECONNECT = 1000;
 /** A process as its own log has it. */
 interface Run {
   /** Its first lines; undefined where the log begins later. */
-  readonly begin: readonly Sign[];
-  readonly signs: readonly Sign[];
+  readonly begin: readonly LogObservation[];
+  readonly signs: readonly LogObservation[];
 }
 
-const isBegin = ({ told }: Sign): boolean => told.type === 'boot' || told.type === 'start' || told.type === 'cluster';
+const isBegin = ({ told }: LogObservation): boolean => told.type === 'boot' || told.type === 'start' || told.type === 'cluster';
 
 /** Cuts a member's own signs where a process begins. */
-function runsOf(own: readonly Sign[]): readonly Run[] {
-  const runs: { begin: Sign[]; signs: Sign[] }[] = [];
-  let last: { begin: Sign[]; signs: Sign[] } | undefined;
+function runsOf(own: readonly LogObservation[]): readonly Run[] {
+  const runs: { begin: LogObservation[]; signs: LogObservation[] }[] = [];
+  let last: { begin: LogObservation[]; signs: LogObservation[] } | undefined;
   for (const sign of own) {
     const hasStarted = last?.begin.some(({ told }) => told.type === 'start') ?? false;
     const isNew = isBegin(sign) && ((last?.signs.length ?? 0) > 0 || (sign.told.type === 'boot' && hasStarted));
@@ -35,7 +35,7 @@ function runsOf(own: readonly Sign[]): readonly Run[] {
 /**
  * What others saw when a process ended: each connection to it tells whether it said goodbye, and there is no other one.
  */
-function seenEnding(record: LogRecord, member: string, from: number, to: number): readonly Sign[] {
+function seenEnding(record: LogRecord, member: string, from: number, to: number): readonly LogObservation[] {
   const seen = within(record.all('stream-lost'), from, to).filter(({ about, member: by }) => about === member && by !== member);
   const first = seen.find(({ told, at }) => {
     const isEnd = told.loss === 'broken' || told.loss === 'goodbye';
@@ -46,10 +46,10 @@ function seenEnding(record: LogRecord, member: string, from: number, to: number)
   return first === undefined ? [] : seen.filter(({ told, at }) => told.loss !== 'silent' && at >= first.at && at <= first.at + RECONNECT);
 }
 
-const isBroken = ({ told }: Sign): boolean => told.type === 'stream-lost' && told.loss === 'broken';
+const isBroken = ({ told }: LogObservation): boolean => told.type === 'stream-lost' && told.loss === 'broken';
 
 /** When somebody had a new connection to the member. */
-const backAfter = (record: LogRecord, member: string, from: number): Sign | undefined =>
+const backAfter = (record: LogRecord, member: string, from: number): LogObservation | undefined =>
   findFrom(record.all('stream-up'), from, ({ about, member: by, at }) => about === member && by !== member && at > from);
 
 /** Who is removed closes its connections too. */
@@ -61,7 +61,12 @@ const isRemoved = (record: LogRecord, member: string, at: number): boolean =>
  * @param last of its own lines
  * @param next the first one of the process after it
  */
-function unsaidEnd(record: LogRecord, member: string, last: Sign | undefined, next: Sign | undefined): readonly IncidentEvent[] {
+function unsaidEnd(
+  record: LogRecord,
+  member: string,
+  last: LogObservation | undefined,
+  next: LogObservation | undefined,
+): readonly IncidentEvent[] {
   const [from, to] = [(last?.at ?? -Infinity) - NEAR, (next?.at ?? Infinity) + NEAR];
   const killed = within(record.own(member), from, to).filter(({ told }) => told.type === 'killed');
   const seen = seenEnding(record, member, from, to);

@@ -1,21 +1,21 @@
 /** All signs of all members, looked up by what they tell; and how an event is made of them. */
 
 import type { EventKind, IncidentEvent } from '#analysis/incident/incident.ts';
-import type { Sign, Speakers } from '#analysis/incident/log/members.ts';
-import type { Told } from '#analysis/incident/log/sign.ts';
+import type { LogObservation, Speakers } from '#analysis/incident/log/members.ts';
+import type { LogEvent } from '#analysis/incident/log/sign.ts';
 
-type OfType<T extends Told['type']> = Sign<Extract<Told, { readonly type: T }>>;
+type OfType<T extends LogEvent['type']> = LogObservation<Extract<LogEvent, { readonly type: T }>>;
 
 /** Lines that an event names. */
 const LINES_MAX = 12;
 
 export class LogRecord {
-  private readonly byType = new Map<Told['type'], Sign[]>();
-  private readonly byMember = new Map<string, Sign[]>();
+  private readonly byType = new Map<LogEvent['type'], LogObservation[]>();
+  private readonly byMember = new Map<string, LogObservation[]>();
 
   constructor(
     /** In order of time. */
-    readonly signs: readonly Sign[],
+    readonly signs: readonly LogObservation[],
     readonly speakers: Speakers,
     /** Milliseconds. */
     readonly electionTimeout: number,
@@ -26,13 +26,13 @@ export class LogRecord {
     }
   }
 
-  all<T extends Told['type']>(type: T): readonly OfType<T>[] {
+  all<T extends LogEvent['type']>(type: T): readonly OfType<T>[] {
     // The index is by the very type that is asked for.
     return (this.byType.get(type) ?? []) as unknown as readonly OfType<T>[];
   }
 
   /** What a member's own log tells. */
-  own(member: string): readonly Sign[] {
+  own(member: string): readonly LogObservation[] {
     return this.byMember.get(member) ?? [];
   }
 
@@ -66,7 +66,7 @@ export function firstFrom(signs: readonly { readonly at: number }[], instant: nu
   return low;
 }
 
-function push<K>(map: Map<K, Sign[]>, key: K, sign: Sign): void {
+function push<K>(map: Map<K, LogObservation[]>, key: K, sign: LogObservation): void {
   const list = map.get(key);
   if (list === undefined) map.set(key, [sign]);
   else list.push(sign);
@@ -75,7 +75,7 @@ function push<K>(map: Map<K, Sign[]>, key: K, sign: Sign): void {
 type Extra = Partial<Omit<IncidentEvent, 'what' | 'member' | 'lines' | 'toldBy'>>;
 
 /** An event that rests on signs; without other times it happened when the first of them did. */
-export function eventOf(what: EventKind, member: string, signs: readonly Sign[], extra: Extra = {}): IncidentEvent {
+export function eventOf(what: EventKind, member: string, signs: readonly LogObservation[], extra: Extra = {}): IncidentEvent {
   const first = signs[0];
   const toldBy = [...new Set(signs.map((sign) => sign.member))];
   const lines = signs.slice(0, LINES_MAX).map(({ ref }) => ref);

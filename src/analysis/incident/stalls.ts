@@ -4,14 +4,14 @@
  */
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
-import type { Sign } from '#analysis/incident/log/members.ts';
+import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { eventOf, type LogRecord } from '#analysis/incident/record.ts';
 
 /** A time in which something was held up. */
 interface Delay {
   readonly from: number;
   readonly to: number;
-  readonly sign: Sign;
+  readonly sign: LogObservation;
 }
 
 /** Milliseconds. What is further apart is not of one cause, unless it had lasted long. */

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { LOG_BYTES_MAX } from '#base/files/problem.ts';
 import { eventLine } from '#analysis/incident/event-line.ts';
 import { tellAll } from '#analysis/incident/testing/tell-all.ts';
-import { tellIncident } from '#analysis/incident/tell.ts';
+import { analyzeIncident } from '#analysis/incident/tell.ts';
 import { utf8 } from '#base/bytes.ts';
 
 const [A, B, C] = ['a1', 'b2', 'c3'];
@@ -119,7 +119,7 @@ describe('logs of a cluster', () => {
 
   it('are refused where they are none, with what they are', () => {
     const problem = (text: string): unknown => {
-      const steps = tellIncident([{ name: 'x', bytes: utf8(text) }], 2024);
+      const steps = analyzeIncident([{ name: 'x', bytes: utf8(text) }], 2024);
       let step = steps.next();
       while (step.done !== true) step = steps.next();
       return step.value.type === 'error' ? step.value.problem : undefined;
@@ -137,7 +137,7 @@ describe('logs of a cluster', () => {
   it('are read in steps, so that somebody can see how far it is and stop', () => {
     const line = `${JSON.stringify({ level: 'info', ts: '2024-05-06T07:08:09Z', caller: 'mvcc/index.go:1', msg: 'compact tree index' })}\n`;
     const bytes = utf8(line.repeat(Math.ceil(3_000_000 / line.length)));
-    const steps = tellIncident([{ name: 'a.log', bytes }], 2024);
+    const steps = analyzeIncident([{ name: 'a.log', bytes }], 2024);
     const seen: number[] = [];
     for (let step = steps.next(); step.done !== true; step = steps.next()) seen.push(step.value.characters);
     expect(seen.length).toBeGreaterThan(2);

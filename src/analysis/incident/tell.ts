@@ -23,7 +23,7 @@ export type ToldIncident = { readonly type: 'ok'; readonly incident: Incident } 
  * Reads files of logs, of one member or all, and tells what happened. Each step says how far it is; whoever has enough
  * stops asking for the next one.
  */
-export function* tellIncident(given: readonly GivenLog[], year: number): Generator<ReadingProgress, ToldIncident> {
+export function* analyzeIncident(given: readonly GivenLog[], year: number): Generator<ReadingProgress, ToldIncident> {
   const read = yield* readLogs(given, year);
   return read.type === 'error' ? read : { type: 'ok', incident: tell(read) };
 }

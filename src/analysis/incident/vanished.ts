@@ -6,7 +6,7 @@
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
 import type { Leadership } from '#analysis/incident/leaders.ts';
 import { isDown } from '#analysis/incident/lives.ts';
-import type { Sign } from '#analysis/incident/log/members.ts';
+import type { LogObservation } from '#analysis/incident/log/members.ts';
 import { eventOf, findFrom, within, type LogRecord } from '#analysis/incident/record.ts';
 
 /**
@@ -21,11 +21,11 @@ interface Loss {
   readonly member: string;
   readonly from: number;
   readonly to: number;
-  readonly signs: readonly Sign[];
+  readonly signs: readonly LogObservation[];
 }
 
 /** The leader gave its place away, stepped down before anybody missed it, or its process ended. */
-function isGoneOtherwise(record: LogRecord, before: Leadership, next: Leadership, campaign: Sign): boolean {
+function isGoneOtherwise(record: LogRecord, before: Leadership, next: Leadership, campaign: LogObservation): boolean {
   const from = campaign.from - 2 * record.electionTimeout;
   return (
     within(record.all('handed-over'), from, next.at).length > 0 ||

@@ -4,12 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 
-import { judgeHistory, type Wanted } from '#analysis/jepsen/judge.ts';
+import { checkHistoryFile, type Wanted } from '#analysis/jepsen/judge.ts';
 import { operationText } from '#analysis/jepsen/operation-text.ts';
 
 /** What is wrong with it, the smallest part that no order explains, or the verdict. */
 function judge(text: string, wanted: Wanted = {}): string | readonly string[] {
-  const judged = judgeHistory(text, wanted);
+  const judged = checkHistoryFile(text, wanted);
   if (judged.type === 'error') return `line ${judged.line}: ${judged.message}`;
   return judged.verdict.type === 'not linearizable' ? judged.verdict.part.map(operationText) : judged.verdict.type;
 }

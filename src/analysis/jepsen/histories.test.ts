@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { MODELS } from '#analysis/jepsen/model.ts';
-import { judgeHistory } from '#analysis/jepsen/judge.ts';
+import { checkHistoryFile } from '#analysis/jepsen/judge.ts';
 import { operationText } from '#analysis/jepsen/operation-text.ts';
 import { shownHistory } from '#analysis/jepsen/shown-history.ts';
 import { typedValue } from '#analysis/jepsen/value.ts';
@@ -12,13 +12,13 @@ import { skipIfMissing } from '#base/testing/skip.ts';
 
 /** What is wrong with it, the smallest part that no order explains, or the verdict. */
 function judge(text: string): string | readonly string[] {
-  const judged = judgeHistory(text);
+  const judged = checkHistoryFile(text);
   if (judged.type === 'error') return `line ${judged.line}: ${judged.message}`;
   return judged.verdict.type === 'not linearizable' ? judged.verdict.part.map(operationText) : judged.verdict.type;
 }
 
 /** As the page gets it. */
-const shown = (text: string) => shownHistory(judgeHistory(text));
+const shown = (text: string) => shownHistory(checkHistoryFile(text));
 
 const json = (...lines: readonly unknown[]) => lines.map((line) => JSON.stringify(line)).join('\n');
 
@@ -191,7 +191,7 @@ describe('recorded histories', () => {
     });
     for (const row of nonEmpty(read('verdicts.tsv').match(/[^\r\n]+/g) ?? [], 'rows in verdicts.tsv')) {
       const [file = '', model, verdict] = row.split('\t');
-      const judged = judgeHistory(read(file), { model: MODELS.find((name) => name === model) ?? 'register' });
+      const judged = checkHistoryFile(read(file), { model: MODELS.find((name) => name === model) ?? 'register' });
       if (judged.type === 'error') throw new Error(`${file}:${judged.line}: ${judged.message}`);
       expect.soft(judged.verdict.type, `${file} as a ${model}`).toBe(verdict === 'not' ? 'not linearizable' : verdict);
     }
@@ -215,7 +215,7 @@ describe('a history on the page', () => {
   });
 
   it('has the times of the file, and begins with the value that is typed', () => {
-    const from = (typed: string) => shownHistory(judgeHistory(json(read('a', 17, 23, '1')), { initial: [typedValue(typed)] }));
+    const from = (typed: string) => shownHistory(checkHistoryFile(json(read('a', 17, 23, '1')), { initial: [typedValue(typed)] }));
     for (const typed of ['"1"', '?']) expect(from(typed)).toMatchObject({ verdict: 'linearizable' });
     for (const typed of ['1', 'nil'])
       expect(from(typed)).toMatchObject({ verdict: 'not linearizable', operations: [{ place: { by: 'time', begin: '17', end: '23' } }] });

@@ -27,7 +27,7 @@ export type Judged =
     }
   | { readonly type: 'error'; readonly line: number; readonly message: string };
 
-export function judgeHistory(text: string, { model, initial }: Wanted = {}): Judged {
+export function checkHistoryFile(text: string, { model, initial }: Wanted = {}): Judged {
   const history = readHistory(text);
   if (history.type === 'error') return history;
   const { operations, isVersioned } = history;

@@ -1,6 +1,6 @@
 /** Answers as text, for terminals and commands. */
 
-import { lastTermOf, type Drawing, type DrawnMember } from '#analysis/reachability/drawing.ts';
+import { lastTermOf, type StateSketch, type DrawnMember } from '#analysis/reachability/drawing.ts';
 import type { Breach, Place } from '#analysis/reachability/rules.ts';
 
 /** A member's line, as it is read. */
@@ -11,16 +11,16 @@ export function memberLine({ name, leads, term: own, isDead, log, committed }: D
 }
 
 /** Members whose own term is lower: they had no vote in this one. */
-export const withoutVote = (drawing: Drawing, term: number): readonly string[] =>
+export const withoutVote = (drawing: StateSketch, term: number): readonly string[] =>
   drawing.filter((member) => lastTermOf(member) < term).map(({ name }) => name);
 
-function neverThere(drawing: Drawing, term: number): string {
+function neverThere(drawing: StateSketch, term: number): string {
   const names = withoutVote(drawing, term);
   return names.length === 0 ? '' : ` ${names.join(', ')} never reached that term.`;
 }
 
 /** Which entry or vote breaks the rule, in a sentence. */
-export function breachText(drawing: Drawing, breach: Breach): string {
+export function breachText(drawing: StateSketch, breach: Breach): string {
   const { rule, entry, term, other } = breach;
   const nameOf = (place: Place | undefined): string => drawing[place?.member ?? 0]?.name ?? '';
   const name = nameOf(breach);

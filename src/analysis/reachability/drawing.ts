@@ -19,7 +19,7 @@ export interface DrawnMember {
 }
 
 /** A whole cluster. */
-export type Drawing = readonly DrawnMember[];
+export type StateSketch = readonly DrawnMember[];
 
 export const HOLE = 0;
 
@@ -49,7 +49,7 @@ export const lastTermOf = ({ leads = Infinity, term = Infinity }: DrawnMember): 
 const WHOLE = [0, 3, 5];
 
 /** One log or two are part of a cluster: the others may have any. */
-export function wholeCluster(drawn: Drawing): Drawing {
+export function wholeCluster(drawn: StateSketch): StateSketch {
   const size = WHOLE[drawn.length] ?? drawn.length;
   const names = new Set(drawn.map(({ name }) => name));
   const others: DrawnMember[] = [];

@@ -1,6 +1,6 @@
 /** States that people ask about, to begin with. */
 
-import type { Drawing } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/drawing.ts';
 import { readDrawing } from '#analysis/reachability/read-drawing.ts';
 
 /** The figures are those of the Raft paper. */
@@ -30,7 +30,7 @@ export type ExampleName = keyof typeof EXAMPLES;
 export const EXAMPLE_NAMES = Object.keys(EXAMPLES) as readonly ExampleName[];
 
 /** A drawing from text that is known to be one. */
-export function drawn(text: string): Drawing {
+export function drawn(text: string): StateSketch {
   const read = readDrawing(text);
   if (read.type === 'error') throw new TypeError(`line ${read.line}: ${read.message}`);
   return read.drawing;

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { memberLine } from '#analysis/reachability/answer-text.ts';
-import { judge, type Answer } from '#analysis/reachability/judge.ts';
+import { checkReachability, type Answer } from '#analysis/reachability/judge.ts';
 import { unknownMember } from '#analysis/reachability/drawing.ts';
 import { readDrawing } from '#analysis/reachability/read-drawing.ts';
 import { FIGURES } from '#analysis/reachability/testing/figures.ts';
@@ -10,7 +10,7 @@ import { FIGURES } from '#analysis/reachability/testing/figures.ts';
 function answerTo(text: string): Answer {
   const read = readDrawing(text);
   if (read.type === 'error') throw new Error(read.message);
-  return judge(read.drawing);
+  return checkReachability(read.drawing);
 }
 
 const verdictOf = (text: string): string => {
@@ -46,7 +46,7 @@ describe('the smallest part', () => {
         const shorter = { ...member, log: member.log.slice(0, -1), committed: Math.min(member.committed, member.log.length - 1) };
         const without = unknownMember(member.name);
         for (const less of member.log.length === 0 ? [without] : [shorter, without])
-          expect(judge(answer.part.with(place, less)).type, `${text}\n${memberLine(less)}`).not.toBe('impossible');
+          expect(checkReachability(answer.part.with(place, less)).type, `${text}\n${memberLine(less)}`).not.toBe('impossible');
       }
     }
   });

@@ -3,8 +3,8 @@
  * set of them is a bit mask, and what Raft asks about two logs is answered in advance.
  */
 
-import { present } from '#base/assert.ts';
-import type { Drawing } from '#analysis/reachability/drawing.ts';
+import { assertDefined } from '#base/assert.ts';
+import type { StateSketch } from '#analysis/reachability/drawing.ts';
 
 type Log = readonly number[];
 
@@ -56,7 +56,7 @@ function longestOf(logs: readonly Log[], term: number): Log {
 }
 
 /** @param drawing one that keeps the rules that hold for any state */
-export function prefixesOf(drawing: Drawing): Prefixes {
+export function prefixesOf(drawing: StateSketch): Prefixes {
   const drawn = drawing.flatMap(({ log }) => (log === undefined ? [] : [log]));
   const terms = new Set(drawn.flat());
   const logs = new Map<string, Log>();
@@ -80,7 +80,7 @@ export function prefixesOf(drawing: Drawing): Prefixes {
   }
   const all = [...logs.values()];
   const numbers = new Map([...logs.keys()].map((key, number) => [key, number]));
-  const indexOf = (log: Log): number => present(numbers.get(log.join(' ')), () => `log ${log.join(' ')}`);
+  const indexOf = (log: Log): number => assertDefined(numbers.get(log.join(' ')), () => `log ${log.join(' ')}`);
   const led = new Map<number, LedTerm>();
   for (const { term, log } of ends) led.set(term, { base: indexOf(log.slice(0, log.indexOf(term))), log: indexOf(log), leader: undefined });
   drawing.forEach(({ leads, log }, leader) => {

@@ -8,8 +8,8 @@ import { logIndex } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
 import { memberLine } from '#analysis/reachability/answer-text.ts';
-import { unknownMember, type Drawing, type DrawnMember } from '#analysis/reachability/drawing.ts';
-import { judge } from '#analysis/reachability/judge.ts';
+import { unknownMember, type StateSketch, type DrawnMember } from '#analysis/reachability/drawing.ts';
+import { checkReachability } from '#analysis/reachability/judge.ts';
 import { Network } from '#etcd/raft/testing/network.ts';
 
 const SEEDS = 40;
@@ -41,7 +41,7 @@ function act(network: Network, members: number, prng: Prng): void {
 }
 
 /** What there is behind the first entry, which all have from the beginning. */
-function drawingOf(network: Network): Drawing {
+function drawingOf(network: Network): StateSketch {
   return [...network.peers.values()].map(({ id: name, node, isDown }): DrawnMember => {
     const { core } = node.state();
     const log = Array.from({ length: core.log.lastIndex() - 1 }, (_, i) => core.log.termOrZero(logIndex(core.log.firstIndex() + i)) - 1);
@@ -56,12 +56,12 @@ function drawingOf(network: Network): Drawing {
   });
 }
 
-const isDrawable = (drawing: Drawing): boolean =>
+const isDrawable = (drawing: StateSketch): boolean =>
   drawing.every(({ log = [], leads = 0 }) => log.length <= ENTRIES && leads <= TERMS && (log.at(-1) ?? 0) <= TERMS);
 
 /** States that random runs come to, each once. */
-function statesOfRuns(members: number): readonly Drawing[] {
-  const seen = new Map<string, Drawing>();
+function statesOfRuns(members: number): readonly StateSketch[] {
+  const seen = new Map<string, StateSketch>();
   for (let seed = 1; seed <= SEEDS; seed++) {
     const network = new Network(
       Array.from({ length: members }, (_, i) => i + 1),
@@ -88,7 +88,7 @@ describe('states of random runs', () => {
     expect(drawings.filter((drawing) => drawing.some(({ isDead }) => isDead)).length).toBeGreaterThan(20);
     const verdicts = { possible: 0, 'not-found': 0 };
     for (const drawing of drawings) {
-      const answer = judge(drawing);
+      const answer = checkReachability(drawing);
       if (answer.type === 'impossible') throw new Error(`${answer.breach.rule}\n${drawing.map(memberLine).join('\n')}`);
       verdicts[answer.type]++;
     }
@@ -100,7 +100,7 @@ describe('states of random runs', () => {
 /**
  * Breaks a rule in one place; undefined where there is none for it. What stands behind a comma tells two ways apart.
  */
-const BREAKS: Readonly<Record<string, (drawing: Drawing) => Drawing | undefined>> = {
+const BREAKS: Readonly<Record<string, (drawing: StateSketch) => StateSketch | undefined>> = {
   'no-holes': (drawing) =>
     changed(
       drawing,
@@ -163,10 +163,10 @@ const BREAKS: Readonly<Record<string, (drawing: Drawing) => Drawing | undefined>
 
 /** The first member for which it holds, with another log. */
 function changed(
-  drawing: Drawing,
+  drawing: StateSketch,
   holds: (member: DrawnMember) => boolean,
   change: (log: readonly number[]) => readonly number[],
-): Drawing | undefined {
+): StateSketch | undefined {
   const place = drawing.findIndex(holds);
   const member = drawing[place];
   return member?.log === undefined ? undefined : drawing.with(place, { ...member, log: change(member.log) });
@@ -179,7 +179,7 @@ describe('a state with one rule broken is refused for that rule', () => {
     for (const drawing of RUNS.get(3) ?? []) {
       const wrong = breakIt(drawing);
       if (wrong === undefined) continue;
-      const answer = judge(wrong);
+      const answer = checkReachability(wrong);
       expect(answer.type === 'impossible' ? answer.breach.rule : answer.type, wrong.map(memberLine).join('\n')).toBe(rule);
       if (++broken === 40) break;
     }
@@ -187,7 +187,7 @@ describe('a state with one rule broken is refused for that rule', () => {
   });
 
   it('committed-stays', () => {
-    const drawing: Drawing = [[1, 2], [1, 3], [1]].map((log, i) => ({ ...unknownMember(`m${i}`), log, committed: i < 2 ? 2 : 0 }));
-    expect(judge(drawing)).toMatchObject({ type: 'impossible', breach: { rule: 'committed-stays' } });
+    const drawing: StateSketch = [[1, 2], [1, 3], [1]].map((log, i) => ({ ...unknownMember(`m${i}`), log, committed: i < 2 ? 2 : 0 }));
+    expect(checkReachability(drawing)).toMatchObject({ type: 'impossible', breach: { rule: 'committed-stays' } });
   });
 });

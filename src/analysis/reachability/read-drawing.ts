@@ -3,10 +3,10 @@
  * after an entry that is committed, `?` for a log that may be any.
  */
 
-import { ENTRIES_MAX, HOLE, MEMBERS_MAX, TERM_MAX, type Drawing, type DrawnMember } from '#analysis/reachability/drawing.ts';
+import { ENTRIES_MAX, HOLE, MEMBERS_MAX, TERM_MAX, type StateSketch, type DrawnMember } from '#analysis/reachability/drawing.ts';
 
 export type ReadDrawing =
-  | { readonly type: 'ok'; readonly drawing: Drawing }
+  | { readonly type: 'ok'; readonly drawing: StateSketch }
   /** `line` counts from 1. */
   | { readonly type: 'error'; readonly line: number; readonly message: string };
 

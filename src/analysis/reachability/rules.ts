@@ -1,6 +1,6 @@
 /** The rules of Raft that a state can break by itself, without a look at how it came about (paper §5, figure 3). */
 
-import { HOLE, type Drawing } from '#analysis/reachability/drawing.ts';
+import { HOLE, type StateSketch } from '#analysis/reachability/drawing.ts';
 
 /** Names of rules, as they are printed. The last two are found by the search. */
 export const RULES = [
@@ -35,7 +35,7 @@ type Found = Breach | undefined;
 const NO_ENTRY = -1;
 
 /** The first rule that is broken, in the order of {@link RULES}. */
-export function breachOfRules(drawing: Drawing): Found {
+export function breachOfRules(drawing: StateSketch): Found {
   return (
     withinLogs(drawing) ??
     betweenMembers(drawing, onePast) ??
@@ -46,7 +46,7 @@ export function breachOfRules(drawing: Drawing): Found {
   );
 }
 
-function withinLogs(drawing: Drawing): Found {
+function withinLogs(drawing: StateSketch): Found {
   for (const [member, { log = [] }] of drawing.entries()) {
     const hole = log.indexOf(HOLE);
     if (hole !== NO_ENTRY) return { rule: 'no-holes', member, entry: hole + 1, other: undefined, term: 0 };
@@ -60,7 +60,7 @@ function withinLogs(drawing: Drawing): Found {
 }
 
 /** Asks about each two members. */
-function betweenMembers(drawing: Drawing, ask: (drawing: Drawing, a: number, b: number) => Found): Found {
+function betweenMembers(drawing: StateSketch, ask: (drawing: StateSketch, a: number, b: number) => Found): Found {
   for (let b = 1; b < drawing.length; b++)
     for (let a = 0; a < b; a++) {
       const found = ask(drawing, a, b);
@@ -72,7 +72,7 @@ function betweenMembers(drawing: Drawing, ask: (drawing: Drawing, a: number, b: 
 /**
  * Entries of a term were written by one leader, whose log only grew: all logs that have some have the same before them.
  */
-function onePast(drawing: Drawing, a: number, b: number): Found {
+function onePast(drawing: StateSketch, a: number, b: number): Found {
   const [one = [], two = []] = [drawing[a]?.log, drawing[b]?.log];
   for (const term of new Set(one)) {
     const [first, second] = [one.indexOf(term), two.indexOf(term)];
@@ -82,14 +82,14 @@ function onePast(drawing: Drawing, a: number, b: number): Found {
   return undefined;
 }
 
-function oneLeader(drawing: Drawing, a: number, b: number): Found {
+function oneLeader(drawing: StateSketch, a: number, b: number): Found {
   const term = drawing[b]?.leads;
   if (term === undefined || drawing[a]?.leads !== term) return undefined;
   return { rule: 'one-leader', member: b, entry: 0, other: { member: a, entry: 0 }, term };
 }
 
 /** A member's own term is that which it leads, and none of its entries is of a later one. */
-function ofMembers(drawing: Drawing): Found {
+function ofMembers(drawing: StateSketch): Found {
   for (const [member, { leads, term: own, isDead, log = [] }] of drawing.entries()) {
     const last = leads ?? own;
     if (last === undefined) continue;
@@ -101,7 +101,7 @@ function ofMembers(drawing: Drawing): Found {
   return undefined;
 }
 
-function ofLeaders(drawing: Drawing): Found {
+function ofLeaders(drawing: StateSketch): Found {
   for (const [leader, { leads, log = [] }] of drawing.entries()) {
     if (leads === undefined) continue;
     for (const [member, { log: theirs = [] }] of drawing.entries()) {
@@ -114,7 +114,7 @@ function ofLeaders(drawing: Drawing): Found {
 }
 
 /** What is committed is the beginning of one log. */
-function oneCommitted(drawing: Drawing, a: number, b: number): Found {
+function oneCommitted(drawing: StateSketch, a: number, b: number): Found {
   const [one, two] = [drawing[a], drawing[b]];
   const both = Math.min(one?.committed ?? 0, two?.committed ?? 0);
   for (let i = 0; i < both; i++)

@@ -3,8 +3,8 @@
  * reaches. Members are places in the drawing.
  */
 
-import { present } from '#base/assert.ts';
-import type { Drawing } from '#analysis/reachability/drawing.ts';
+import { assertDefined } from '#base/assert.ts';
+import type { StateSketch } from '#analysis/reachability/drawing.ts';
 import { bit, type Prefixes } from '#analysis/reachability/prefixes.ts';
 import type { Election } from '#analysis/reachability/search.ts';
 
@@ -31,7 +31,7 @@ export interface LedRun {
 /** The terms that were led, from the first to the last. */
 export function runOf(elections: readonly Election[], prefixes: Prefixes, members: number): readonly LedRun[] {
   const { logs } = prefixes;
-  const lengthOf = (log: number): number => present(logs[log], 'log').length;
+  const lengthOf = (log: number): number => assertDefined(logs[log], 'log').length;
   const has = Array.from({ length: members }, () => 0);
   return elections.map(({ term, leader, voters, base, log, committed, holders, after }) => {
     const reached = new Map<number, number[]>();
@@ -52,7 +52,7 @@ export function runOf(elections: readonly Election[], prefixes: Prefixes, member
     }
     for (const [length, list] of reached) if (list.length > 0) reaches.push({ length, members: list, commits: false });
     reaches.sort((a, b) => a.length - b.length);
-    return { term, leader, voters, before: lengthOf(base), log: present(logs[log], 'log'), reaches };
+    return { term, leader, voters, before: lengthOf(base), log: assertDefined(logs[log], 'log'), reaches };
   });
 }
 
@@ -60,7 +60,7 @@ export function runOf(elections: readonly Election[], prefixes: Prefixes, member
  * Members whose own terms are above those that they had a part in: they come there by asking for votes that nobody
  * gives.
  */
-export function comeAlone(drawing: Drawing, run: readonly LedRun[]): readonly { readonly member: number; readonly term: number }[] {
+export function comeAlone(drawing: StateSketch, run: readonly LedRun[]): readonly { readonly member: number; readonly term: number }[] {
   return drawing.flatMap(({ term }, member) => {
     const hasPart = ({ leader, voters, reaches }: LedRun): boolean =>
       leader === member || voters.includes(member) || reaches.some(({ members }) => members.includes(member));

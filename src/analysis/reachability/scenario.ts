@@ -3,7 +3,7 @@
  * was drawn.
  */
 
-import type { Drawing } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/drawing.ts';
 import { comeAlone, type LedRun, type Reach } from '#analysis/reachability/run.ts';
 
 /** A fresh cluster has written entries of its own, up to its term 2, when the drawn ones begin. */
@@ -20,7 +20,7 @@ const listOf = (members: readonly number[]): string => members.map(nameOf).join(
 
 class Writer {
   readonly lines: string[] = [];
-  readonly #drawing: Drawing;
+  readonly #drawing: StateSketch;
   readonly #run: readonly LedRun[];
   /** Leaders begin with an empty entry, as etcd's do. */
   readonly #emptyEntry: boolean;
@@ -30,7 +30,7 @@ class Writer {
   readonly #terms: number[];
   readonly #leading = new Set<number>();
 
-  constructor(drawing: Drawing, run: readonly LedRun[], emptyEntry: boolean) {
+  constructor(drawing: StateSketch, run: readonly LedRun[], emptyEntry: boolean) {
     this.#drawing = drawing;
     this.#run = run;
     this.#emptyEntry = emptyEntry;
@@ -177,7 +177,7 @@ class Writer {
 }
 
 /** The lines of a scenario that ends in what was drawn. */
-export function scenarioOf(drawing: Drawing, run: readonly LedRun[], emptyEntry: boolean): readonly string[] {
+export function scenarioOf(drawing: StateSketch, run: readonly LedRun[], emptyEntry: boolean): readonly string[] {
   const writer = new Writer(drawing, run, emptyEntry);
   writer.begin();
   for (const led of run) writer.term(led);

@@ -1,7 +1,7 @@
 /** The search says what brute force says, for every small drawing. */
 import { describe, expect, it } from 'vitest';
 
-import type { Drawing } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/drawing.ts';
 import { prefixesOf } from '#analysis/reachability/prefixes.ts';
 import { breachOfRules } from '#analysis/reachability/rules.ts';
 import { findWay } from '#analysis/reachability/search.ts';
@@ -43,7 +43,7 @@ function claims(): ReadonlySet<string> {
   return said;
 }
 
-function drawingOf(members: readonly string[], committed: string): Drawing {
+function drawingOf(members: readonly string[], committed: string): StateSketch {
   const marked = members.findIndex((one) => one !== '?' && one.startsWith(committed) && committed !== '');
   return members.map((one, place) => {
     const [log = '', leads, term] = /^([^/,]*)(?:\/(\d))?(?:,(\d))?$/.exec(one)?.slice(1) ?? [];

@@ -10,8 +10,8 @@
  * others.
  */
 
-import { present } from '#base/assert.ts';
-import { lastTermOf, type Drawing } from '#analysis/reachability/drawing.ts';
+import { assertDefined } from '#base/assert.ts';
+import { lastTermOf, type StateSketch } from '#analysis/reachability/drawing.ts';
 import { bit, type Prefixes } from '#analysis/reachability/prefixes.ts';
 
 /** A term that somebody led. Logs are numbers of {@link Prefixes}, members are places in the drawing. */
@@ -49,7 +49,7 @@ type Next = (sets: Sets, chosen: readonly number[]) => boolean;
 class OutOfSteps extends Error {}
 
 /** Looks for a way to a drawing that keeps the rules that hold for any state. */
-export function findWay(drawing: Drawing, prefixes: Prefixes, rules: SearchRules): Way {
+export function findWay(drawing: StateSketch, prefixes: Prefixes, rules: SearchRules): Way {
   const search = new Search(drawing, prefixes, rules);
   try {
     // Ways without leaders that left nothing are the plainest, and found soonest.
@@ -65,7 +65,7 @@ export function findWay(drawing: Drawing, prefixes: Prefixes, rules: SearchRules
 }
 
 class Search {
-  readonly #drawing: Drawing;
+  readonly #drawing: StateSketch;
   readonly #prefixes: Prefixes;
   readonly #rules: SearchRules;
   /** Votes of others that a leader needs. */
@@ -78,7 +78,7 @@ class Search {
   readonly #elections: Election[] = [];
   #steps = 0;
 
-  constructor(drawing: Drawing, prefixes: Prefixes, rules: SearchRules) {
+  constructor(drawing: StateSketch, prefixes: Prefixes, rules: SearchRules) {
     this.#drawing = drawing;
     this.#prefixes = prefixes;
     this.#rules = rules;
@@ -154,7 +154,7 @@ class Search {
 
   /** The same for members that are interchangeable. */
   #nameOf(set: bigint, member: number): string {
-    const { leads, term } = present(this.#drawing[member], 'member');
+    const { leads, term } = assertDefined(this.#drawing[member], 'member');
     return `${set.toString(36)}${leads === undefined ? '' : `/${leads}`}${term === undefined ? '' : `,${term}`}`;
   }
 
@@ -191,7 +191,7 @@ class Search {
   /** A majority had the owed entry in this term, and one of the term itself (§5.4.2). */
   #commit(term: number, leader: number, base: number, log: number, sets: Sets, next: (before: Sets) => boolean): boolean {
     const { logs, within } = this.#prefixes;
-    const owed = present(this.#committed, 'entry to commit');
+    const owed = assertDefined(this.#committed, 'entry to commit');
     if (((within[log] ?? 0n) & bit(owed)) === 0n || log === base) return false;
     const whole = logs[log] ?? [];
     const committed = this.#prefixes.indexOf(whole.slice(0, Math.max(logs[owed]?.length ?? 0, (logs[base]?.length ?? 0) + 1)));

@@ -1,6 +1,6 @@
 /** What can be left out of an impossible state so that it stays impossible. */
 
-import { isDescribed, unknownMember, type DrawnMember, type Drawing } from '#analysis/reachability/drawing.ts';
+import { isDescribed, unknownMember, type DrawnMember, type StateSketch } from '#analysis/reachability/drawing.ts';
 import type { Rule } from '#analysis/reachability/rules.ts';
 
 /**
@@ -8,7 +8,7 @@ import type { Rule } from '#analysis/reachability/rules.ts';
  * It breaks the rule of the whole if there is such a one.
  * @param ruleOf which rule forbids a state, if any does
  */
-export function smallestPart(drawing: Drawing, ruleOf: (part: Drawing) => Rule | undefined): Drawing {
+export function smallestPart(drawing: StateSketch, ruleOf: (part: StateSketch) => Rule | undefined): StateSketch {
   const rule = ruleOf(drawing);
   // Found by a longer search than parts get.
   if (rule === undefined) return drawing;
@@ -21,7 +21,7 @@ export function smallestPart(drawing: Drawing, ruleOf: (part: Drawing) => Rule |
   return known.length <= 2 && ruleOf(known) === ruleOf(part) ? known : part;
 }
 
-function shrink(drawing: Drawing, isWrong: (part: Drawing) => boolean): Drawing {
+function shrink(drawing: StateSketch, isWrong: (part: StateSketch) => boolean): StateSketch {
   for (const [place, member] of drawing.entries()) {
     for (const less of lessOf(member)) {
       const smaller = drawing.with(place, less);

@@ -1,10 +1,10 @@
 import { gzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { whatIs } from '#base/files/kind.ts';
+import { detectFileType } from '#base/files/kind.ts';
 import { utf8 } from '#base/bytes.ts';
 
 const kindOf = (text: string): string => {
-  const given = whatIs(utf8(text));
+  const given = detectFileType(utf8(text));
   return given.type === 'other' ? given.kind : given.type;
 };
 
@@ -50,12 +50,12 @@ describe('what a file is', () => {
   });
 
   it('is seen through gzip, and of bytes that are no text', () => {
-    expect(whatIs(gzipSync(utf8('play new\n')))).toEqual({ type: 'script', text: 'play new\n' });
+    expect(detectFileType(gzipSync(utf8('play new\n')))).toEqual({ type: 'script', text: 'play new\n' });
     const bolt = new Uint8Array(4096);
     bolt.set([0xed, 0xda, 0x0c, 0xed], 16);
-    expect(whatIs(bolt)).toEqual({ type: 'other', kind: 'snapshot' });
-    expect(whatIs(Uint8Array.of(0x50, 0x4b, 3, 4, 0))).toEqual({ type: 'other', kind: 'archive' });
-    expect(whatIs(utf8(''))).toEqual({ type: 'problem', problem: { type: 'empty' } });
+    expect(detectFileType(bolt)).toEqual({ type: 'other', kind: 'snapshot' });
+    expect(detectFileType(Uint8Array.of(0x50, 0x4b, 3, 4, 0))).toEqual({ type: 'other', kind: 'archive' });
+    expect(detectFileType(utf8(''))).toEqual({ type: 'problem', problem: { type: 'empty' } });
   });
 });
 

@@ -105,7 +105,7 @@ function isRun(text: string): boolean {
 }
 
 /** Says what a file is, with its text where it is one that the page opens. */
-export function whatIs(file: Bytes): GivenFile {
+export function detectFileType(file: Bytes): GivenFile {
   const unpacked = unpack(file);
   if (unpacked.type === 'error') return { type: 'problem', problem: unpacked.problem };
   const { bytes } = unpacked;

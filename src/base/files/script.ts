@@ -1,6 +1,6 @@
 /** A file whose lines are to be run. */
 
-import { kindText, whatIs } from '#base/files/kind.ts';
+import { kindText, detectFileType } from '#base/files/kind.ts';
 import { problemText } from '#base/files/problem.ts';
 import type { Bytes } from '#base/bytes.ts';
 
@@ -11,7 +11,7 @@ export type GivenScript = { readonly type: 'ok'; readonly text: string } | { rea
  * @param lessons whether one may be a lesson
  */
 export function readScript(file: Bytes, { lessons }: { readonly lessons: boolean }): GivenScript {
-  const given = whatIs(file);
+  const given = detectFileType(file);
   if (given.type === 'script' || (lessons && given.type === 'lesson')) return { type: 'ok', text: given.text };
   if (given.type === 'problem') return { type: 'error', message: problemText(given.problem) };
   const kind = given.type === 'other' ? kindText(given.kind) : given.type === 'run' ? 'a saved run, which the page opens' : 'a lesson';

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { whatIs } from '#base/files/kind.ts';
+import { detectFileType } from '#base/files/kind.ts';
 import { readPieces } from '#base/files/pieces.ts';
 import { readText } from '#base/files/text.ts';
 import { unpack } from '#base/files/unpack.ts';
@@ -57,7 +57,7 @@ describe('gzip files', () => {
   it('are reported as damaged by every reader, even after pieces were delivered', () => {
     const file = flipped(gzip('etcdctl put a 1\n'.repeat(100_000)), 20);
     expect(readText(file)).toEqual(DAMAGED);
-    expect(whatIs(file)).toEqual({ ...DAMAGED, type: 'problem' });
+    expect(detectFileType(file)).toEqual({ ...DAMAGED, type: 'problem' });
     const pieces = readPieces(file, Infinity);
     let next = pieces.next();
     expect(next.done).toBe(false);

@@ -8,7 +8,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import { toHex, utf8, type Bytes } from '#base/bytes.ts';
-import { decodePlain, encodePlain, isPlainRecord, type Plain } from '#base/plain.ts';
+import { decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/plain.ts';
 
 /** Who a certificate is about, or who signed it. */
 export type Name = {
@@ -52,7 +52,7 @@ const hashText = (data: Bytes): string => toHex(sha256(data));
 /** The public half of a key. */
 export const publicKeyOf = (key: string): string => hashText(utf8(key));
 
-function pem(type: string, value: Plain): string {
+function pem(type: string, value: Serializable): string {
   const content = encodePlain(value);
   // What was changed by hand is no certificate any more.
   const data = base64(encodePlain([hashText(content), content]));
@@ -75,10 +75,10 @@ export const isCertificateBlock = ({ type }: PemBlock): boolean => type === CERT
 export const isKeyBlock = ({ type }: PemBlock): boolean => type.endsWith(KEY);
 
 /** What a block holds; undefined if it was not made here, or changed. */
-function contentOf({ data }: PemBlock): Plain {
+function contentOf({ data }: PemBlock): Serializable {
   try {
     const outer = decodePlain(data);
-    const [hash, content] = Array.isArray(outer) ? (outer as readonly Plain[]) : []; // Array.isArray loses what it holds
+    const [hash, content] = Array.isArray(outer) ? (outer as readonly Serializable[]) : []; // Array.isArray loses what it holds
     return content instanceof Uint8Array && hashText(content) === hash ? decodePlain(content) : undefined;
   } catch {
     return undefined; // bytes of something else

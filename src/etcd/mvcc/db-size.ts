@@ -6,7 +6,7 @@
  * page: see db-size.test.ts.
  */
 
-import { present } from '#base/assert.ts';
+import { assertDefined } from '#base/assert.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import { keyValueSize, REVISION_BYTES } from '#etcd/mvcc/keys/key-value-codec.ts';
 import { decodeRuns, encodeRuns, PageSpace, type PageRun } from '#etcd/mvcc/page-space.ts';
@@ -54,7 +54,7 @@ function forgetSize(leaf: Leaf): void {
 }
 
 function leafBytes(leaf: Leaf): number {
-  while (leaf.counted < leaf.changes.length) leaf.bytes += elementSize(present(leaf.changes[leaf.counted++], 'change'));
+  while (leaf.counted < leaf.changes.length) leaf.bytes += elementSize(assertDefined(leaf.changes[leaf.counted++], 'change'));
   return leaf.bytes;
 }
 
@@ -171,11 +171,11 @@ export class DbSize {
     let high = this.#leaves.length - 1;
     while (low < high) {
       const mid = (low + high + 1) >> 1;
-      const first = present(this.#leaves[mid]?.changes[0], 'first change of a leaf');
+      const first = assertDefined(this.#leaves[mid]?.changes[0], 'first change of a leaf');
       if (isEarlier(change, first)) high = mid - 1;
       else low = mid;
     }
-    return present(this.#leaves[low], 'leaf');
+    return assertDefined(this.#leaves[low], 'leaf');
   }
 
   /** Leaves that removals left small join their left neighbour. */
@@ -259,7 +259,7 @@ function splitLeaf(changes: readonly StoredRevision[]): StoredRevision[][] {
     // bolt's splitIndex: it stops one short of the last place that it looks at.
     for (let i = at; i < changes.length - ELEMENTS_MIN; i++) {
       end = i;
-      const size = elementSize(present(changes[i], 'change'));
+      const size = elementSize(assertDefined(changes[i], 'change'));
       if (i - at >= ELEMENTS_MIN && bytes + size > FILL_BYTES) break;
       bytes += size;
     }
@@ -273,7 +273,7 @@ function splitLeaf(changes: readonly StoredRevision[]): StoredRevision[][] {
 function fitsPage(changes: readonly StoredRevision[], from: number): boolean {
   let bytes = PAGE_HEADER_BYTES;
   for (let i = from; i < changes.length; i++) {
-    bytes += elementSize(present(changes[i], 'change'));
+    bytes += elementSize(assertDefined(changes[i], 'change'));
     if (bytes >= PAGE_BYTES) return false;
   }
   return true;

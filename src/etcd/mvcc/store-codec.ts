@@ -4,7 +4,7 @@
  */
 
 import { leaseId, revision } from '#base/brand.ts';
-import { present } from '#base/assert.ts';
+import { assertDefined } from '#base/assert.ts';
 import { BlockCodec, type BlockSource } from '#base/blocks.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -50,7 +50,7 @@ export function encodeStore(store: MvccStore, blocks?: Bytes[]): Bytes {
     w.varint(blocks.length - before);
   }
   w.varint(changes.length - from);
-  for (let i = from; i < changes.length; i++) writeChange(w, present(changes[i], 'a change'));
+  for (let i = from; i < changes.length; i++) writeChange(w, assertDefined(changes[i], 'a change'));
   s.size.encode(w);
   return w.finish();
 }

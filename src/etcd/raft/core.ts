@@ -119,7 +119,7 @@ export interface LeaderRole {
 export type Role = FollowerRole | CandidateRole | LeaderRole;
 
 /** One node. Mutable; owned by its RawNode. */
-export interface Core {
+export interface RaftState {
   readonly settings: RaftSettings;
   readonly id: NodeId;
   readonly emit: EventSink;
@@ -150,7 +150,7 @@ export interface Core {
  * A core whose fields lie in one order in memory, started or restored: compiled code that meets another order is thrown
  * away.
  */
-export const coreFrom = (from: Core): Core => ({
+export const coreFrom = (from: RaftState): RaftState => ({
   settings: from.settings,
   id: from.id,
   emit: from.emit,

@@ -5,7 +5,7 @@ import { logIndex, NO_NODE, term as termOf, type LogIndex } from '#base/brand.ts
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { decodeConfChange, toV2, type ConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
 import { isJoint } from '#etcd/raft/membership/configuration.ts';
-import type { Core, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
 import { payloadsSize, type Entry, type Proposal } from '#etcd/raft/log/entry.ts';
 import { dropped, type StepResult } from '#etcd/raft/error.ts';
 import type { RaftEventFields } from '#etcd/raft/event.ts';
@@ -15,7 +15,7 @@ import { sendAfterAppend } from '#etcd/raft/send.ts';
  * Appends proposals to the leader's log. They are not sent: the caller does that.
  * @returns an error if there is too much uncommitted payload; then nothing was appended
  */
-export function appendProposals(core: Core, role: LeaderRole, proposals: readonly Proposal[]): StepResult {
+export function appendProposals(core: RaftState, role: LeaderRole, proposals: readonly Proposal[]): StepResult {
   const size = payloadsSize(proposals);
   // One proposal is always allowed when nothing is uncommitted, and an empty one always: it is the leader's own.
   if (role.uncommittedSize > 0 && size > 0 && role.uncommittedSize + size > core.settings.maxUncommittedSize) {
@@ -32,7 +32,7 @@ export function appendProposals(core: Core, role: LeaderRole, proposals: readonl
   return undefined;
 }
 
-function acknowledgeOwn(core: Core, index: LogIndex): void {
+function acknowledgeOwn(core: RaftState, index: LogIndex): void {
   sendAfterAppend(core, {
     type: 'MsgAppResp',
     from: core.id,
@@ -49,7 +49,7 @@ function acknowledgeOwn(core: Core, index: LogIndex): void {
  * Takes proposals from the application or a follower. A configuration change that may not be made now becomes an empty
  * entry, which is still appended: the proposer sees it applied as nothing.
  */
-export function propose(core: Core, role: LeaderRole, proposals: readonly Proposal[]): StepResult {
+export function propose(core: RaftState, role: LeaderRole, proposals: readonly Proposal[]): StepResult {
   assert(proposals.length > 0, 'MsgProp without entries');
   // A leader that was removed from the configuration takes no more proposals.
   if (!role.progress.has(core.id)) return dropped('not-in-configuration');
@@ -63,7 +63,7 @@ export function propose(core: Core, role: LeaderRole, proposals: readonly Propos
 }
 
 /** Lets a configuration change through, or replaces it by an empty entry. */
-function checkConfChange(core: Core, role: LeaderRole, proposal: Proposal, index: LogIndex): Proposal {
+function checkConfChange(core: RaftState, role: LeaderRole, proposal: Proposal, index: LogIndex): Proposal {
   if (proposal.type === 'EntryNormal') return proposal;
   const change = decodeConfChange(proposal.type, proposal.data);
   const reason = refusalOf(core, role, change);
@@ -81,7 +81,7 @@ function checkConfChange(core: Core, role: LeaderRole, proposal: Proposal, index
  * Why a configuration change may not be made now: at most one is under way (dissertation §4.1), and joint ones are left
  * first.
  */
-function refusalOf(core: Core, role: LeaderRole, change: ConfChange): RaftEventFields<'conf-change-ignored'>['reason'] | undefined {
+function refusalOf(core: RaftState, role: LeaderRole, change: ConfChange): RaftEventFields<'conf-change-ignored'>['reason'] | undefined {
   const wantsToLeave = toV2(change).changes.length === 0;
   if (role.pendingConfIndex > core.log.applied) return 'unapplied-change';
   if (isJoint(core.config) && !wantsToLeave) return 'must-leave-joint';

@@ -14,7 +14,7 @@ import { progressOf } from '#etcd/raft/status.ts';
 import {
   entriesOf,
   entry,
-  Lone,
+  TestNode,
   msgApp,
   msgAppResp,
   msgHeartbeat,
@@ -31,7 +31,7 @@ const TO_1 = { from: id(2), to: id(1), term: term(0) };
 
 describe('a single voter', () => {
   it('commits its own proposals, three Readys after its campaign', () => {
-    const lone = new Lone({ voters: [1] });
+    const lone = new TestNode({ voters: [1] });
     lone.node.campaign();
     const types: string[] = [];
     while (lone.node.hasReady()) {
@@ -50,7 +50,7 @@ describe('a single voter', () => {
 
 describe('a Ready', () => {
   it('shows what changed, once', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     expect(lone.node.hasReady()).toBe(false);
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1, 1]), 2));
     const ready = lone.node.ready();
@@ -68,40 +68,40 @@ describe('a Ready', () => {
   });
 
   it('is one at a time', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1])));
     lone.node.ready();
     expect(() => lone.node.ready()).toThrow('a second Ready was taken without advance');
   });
 
   it('of a commit alone needs no flush', () => {
-    const lone = new Lone({ log: [1, 1] });
+    const lone = new TestNode({ log: [1, 1] });
     lone.step(msgApp({ from: 2, term: 1 }, 1, 2));
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 2, [], 2));
     expect(lone.node.ready()).toMatchObject({ mustSync: false, hardState: { commit: 2 } });
   });
 
   it('of a vote in the term at hand must be flushed: it may not be forgotten', () => {
-    const lone = new Lone({ log: [1], term: 2 });
+    const lone = new TestNode({ log: [1], term: 2 });
     lone.node.step(msgVote('MsgVote', { from: 3, term: 2 }, 1, 1));
     expect(lone.node.ready()).toMatchObject({ mustSync: true, hardState: { term: 2, vote: id(3) }, entries: [] });
   });
 
   it('of a term without a vote must be flushed, too', () => {
-    const lone = new Lone({ log: [1], term: 2 });
+    const lone = new TestNode({ log: [1], term: 2 });
     lone.node.step(msgHeartbeat({ from: 3, term: 3 }));
     expect(lone.node.ready()).toMatchObject({ mustSync: true, hardState: { term: 3, vote: NO_NODE }, entries: [] });
   });
 
   it('of entries from an earlier term is told as done with their term', () => {
-    const lone = new Lone({ log: [1], term: 5 });
+    const lone = new TestNode({ log: [1], term: 5 });
     lone.step(msgApp({ from: 2, term: 5 }, 1, 1, entriesOf(2, [3, 4])));
     expect(lone.node.state().core.log.unstable.entries).toEqual([]);
     expect(lone.eventsOf('entries-durable')).toEqual([{ type: 'entries-durable', index: 3, term: 4 }]);
   });
 
   it('can be looked at without being taken', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1])));
     const peeked = lone.node.peekReady();
     expect(lone.node.ready()).toEqual(peeked);
@@ -109,7 +109,7 @@ describe('a Ready', () => {
 });
 
 describe('asynchronous storage', () => {
-  const start = (): Lone => new Lone({ log: [1], commit: 1, applied: 1, config: { asyncStorageWrites: true } });
+  const start = (): TestNode => new TestNode({ log: [1], commit: 1, applied: 1, config: { asyncStorageWrites: true } });
 
   it('gives the work to threads, with what to answer when it is done', () => {
     const lone = start();
@@ -188,19 +188,19 @@ describe('asynchronous storage', () => {
 describe('what is refused', () => {
   const LOCAL: readonly MessageType[] = ['MsgHup', 'MsgBeat', 'MsgUnreachable', 'MsgSnapStatus', 'MsgCheckQuorum'];
   it.each(LOCAL)('%s from another node', (type) => {
-    const error = new Lone().node.step({ type, from: id(2), to: id(1), term: term(0), reject: false } as Message);
+    const error = new TestNode().node.step({ type, from: id(2), to: id(1), term: term(0), reject: false } as Message);
     expect(error).toEqual({ type: 'step-local-message', message: type });
     expect(error && raftErrorText(error)).toBe('raft: cannot step raft local message');
   });
 
   it('answers from a node that is not tracked', () => {
-    const error = new Lone().node.step(msgAppResp({ from: 9, term: 1 }, 1));
+    const error = new TestNode().node.step(msgAppResp({ from: 9, term: 1 }, 1));
     expect(error).toEqual({ type: 'peer-not-found', peer: id(9) });
     expect(error && raftErrorText(error)).toBe('raft: cannot step as peer not found');
   });
 
   it('a message of an unknown type', () => {
-    const error = new Lone().node.step({ type: 'MsgWhat', from: id(2), to: id(1), term: term(1) } as unknown as Message);
+    const error = new TestNode().node.step({ type: 'MsgWhat', from: id(2), to: id(1), term: term(1) } as unknown as Message);
     expect(error).toEqual({ type: 'unknown-message', message: 'MsgWhat' });
     expect(error && raftErrorText(error)).toBe('raft: unknown message type MsgWhat');
   });
@@ -225,7 +225,7 @@ describe('what is refused', () => {
       'malformed MsgReadIndex: length of the context is 0, expected 1',
     ],
   ])('%s', (_name, message, text) => {
-    const lone = new Lone();
+    const lone = new TestNode();
     const before = lone.status;
     const error = lone.node.step(message);
     expect(error && raftErrorText(error)).toBe(`raft: ${text}`);
@@ -244,14 +244,14 @@ describe('what is refused', () => {
     msgSnap({ from: 2, term: 0 }, snapshotAt(9, 0, [1, 2, 3])),
   ];
   it.each(TERMLESS)('$type without a term, which would pass as one of the present term', (message) => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     const before = lone.status;
     expect(lone.node.step(message)).toEqual({ type: 'malformed-message', message: message.type, what: 'term', expected: 1, actual: 0 });
     expect([lone.status, lone.node.hasReady()]).toEqual([before, false]);
   });
 
   it('but not what nodes say that never saw an election', () => {
-    const lone = new Lone();
+    const lone = new TestNode();
     lone.node.step(msgSnap({ from: 2, term: 0 }, snapshotAt(9, 0, [1, 2, 3])));
     expect(lone.status.commit).toBe(9);
     expect(lone.node.step(msgVoteResp('MsgPreVoteResp', { from: 2, term: 0 }, true))).toBeUndefined();
@@ -278,7 +278,7 @@ describe('what is refused', () => {
       'number of different ids in a list is 1, expected 2',
     ],
   ])('a snapshot with %s, before any of it is taken over', (_name, changed, text) => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     const before = lone.status;
     const snapshot = snapshotAt(9, 1, [1, 2, 3]);
     const error = lone.node.step(msgSnap({ from: 2, term: 1 }, { ...snapshot, confState: { ...snapshot.confState, ...changed } }));
@@ -287,29 +287,29 @@ describe('what is refused', () => {
   });
 
   it('a snapshot from the future', () => {
-    const error = new Lone().node.step(msgSnap({ from: 2, term: 2 }, snapshotAt(9, 3, [1, 2, 3])));
+    const error = new TestNode().node.step(msgSnap({ from: 2, term: 2 }, snapshotAt(9, 3, [1, 2, 3])));
     expect(error && raftErrorText(error)).toBe('raft: malformed MsgSnap: term of the snapshot is 3, expected 2');
-    expect(new Lone().node.step(msgSnap({ from: 2, term: 3 }, snapshotAt(9, 3, [1, 2, 3])))).toBeUndefined();
+    expect(new TestNode().node.step(msgSnap({ from: 2, term: 3 }, snapshotAt(9, 3, [1, 2, 3])))).toBeUndefined();
   });
 
   it('an acknowledgement of more than the leader has', () => {
-    const lone = new Lone({ log: [1] }).lead();
+    const lone = new TestNode({ log: [1] }).lead();
     const error = lone.node.step(msgAppResp({ from: 2, term: 2 }, 9));
     expect(error).toEqual({ type: 'malformed-message', message: 'MsgAppResp', what: 'acknowledged index', expected: 2, actual: 9 });
     expect(lone.status.progressById.get(id(2))).toMatchObject({ match: 0 });
     expect(lone.node.step(msgAppResp({ from: 2, term: 2 }, 2))).toBeUndefined();
-    expect(new Lone({ log: [1] }).node.step(msgAppResp({ from: 2, term: 1 }, 9))).toBeUndefined(); // not to a leader: of no interest
+    expect(new TestNode({ log: [1] }).node.step(msgAppResp({ from: 2, term: 1 }, 9))).toBeUndefined(); // not to a leader: of no interest
   });
 
   it('but not an old acknowledgement of entries that the leader lost since', () => {
-    const lone = new Lone({ log: [1], term: 4 }).lead();
+    const lone = new TestNode({ log: [1], term: 4 }).lead();
     const before = lone.status.progressById.get(id(2));
     expect(lone.node.step(msgAppResp({ from: 2, term: 3 }, 9))).toBeUndefined();
     expect(lone.status.progressById.get(id(2))).toEqual(before);
   });
 
   it('a rejection of more than the leader sent', () => {
-    const lone = new Lone({ log: [1] }).lead();
+    const lone = new TestNode({ log: [1] }).lead();
     const before = lone.status;
     const error = lone.node.step(msgReject({ from: 2, term: 2 }, 3, 1, 1));
     expect(error).toEqual({ type: 'malformed-message', message: 'MsgAppResp', what: 'rejected index', expected: 2, actual: 3 });
@@ -317,7 +317,7 @@ describe('what is refused', () => {
   });
 
   it('a configuration change that cannot be read', () => {
-    const lone = new Lone().lead();
+    const lone = new TestNode().lead();
     const error = lone.node.proposeBatch([{ type: 'EntryConfChange', data: Uint8Array.of(7) }]);
     expect(error?.type).toBe('malformed-conf-change');
     expect(error && raftErrorText(error)).toBe('raft: malformed configuration change: field number 0 at offset 1');
@@ -326,12 +326,12 @@ describe('what is refused', () => {
   });
 
   it('proposals without a leader, and where forwarding is off', () => {
-    const lone = new Lone();
+    const lone = new TestNode();
     expect(lone.node.propose(utf8('x'))).toEqual({ type: 'proposal-dropped', reason: 'no-leader' });
-    const off = new Lone({ config: { disableProposalForwarding: true } });
+    const off = new TestNode({ config: { disableProposalForwarding: true } });
     off.step(msgApp({ from: 2, term: 1 }, 0, 0));
     expect(off.node.propose(utf8('x'))).toEqual({ type: 'proposal-dropped', reason: 'forwarding-disabled' });
-    const on = new Lone();
+    const on = new TestNode();
     on.step(msgApp({ from: 2, term: 1 }, 0, 0));
     on.node.propose(utf8('x'));
     expect(on.flush()).toEqual([{ type: 'MsgProp', from: id(1), to: id(2), term: 0, entries: [{ type: 'EntryNormal', data: utf8('x') }] }]);
@@ -353,7 +353,7 @@ describe('what is refused', () => {
 
 describe('status', () => {
   it('is plain data: votes of a candidate, progress of a leader', () => {
-    const lone = new Lone();
+    const lone = new TestNode();
     lone.node.campaign();
     lone.flush();
     lone.step({ type: 'MsgVoteResp', from: id(3), to: id(1), term: term(1), reject: true });
@@ -367,7 +367,7 @@ describe('status', () => {
   });
 
   it('of a pre-candidate has its votes, of a follower nothing of other roles', () => {
-    const lone = new Lone({ log: [1], config: { preVote: true } });
+    const lone = new TestNode({ log: [1], config: { preVote: true } });
     expect(lone.status).toMatchObject({ role: 'follower', transferee: NO_NODE, progressById: new Map(), votesById: new Map() });
     lone.node.campaign();
     lone.flush();
@@ -383,7 +383,7 @@ describe('status', () => {
 
 describe('what the application must not ask for', () => {
   it('is a read without a name, or a timeout of no ticks', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     expect(() => lone.node.readIndex(EMPTY_BYTES)).toThrow('a read needs a context to be told by');
     expect(() => lone.node.setRandomizedElectionTimeout(0)).toThrow('an election timeout of 0 ticks');
     lone.node.setRandomizedElectionTimeout(1);
@@ -393,7 +393,7 @@ describe('what the application must not ask for', () => {
 
 describe('with asynchronous storage', () => {
   it('entries that are committed and not durable here are no work yet', () => {
-    const lone = new Lone({ log: [1], commit: 1, applied: 1, config: { asyncStorageWrites: true } });
+    const lone = new TestNode({ log: [1], commit: 1, applied: 1, config: { asyncStorageWrites: true } });
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1]), 2));
     expect(lone.node.ready().committedEntries).toEqual([]);
     expect(lone.node.hasReady()).toBe(false);
@@ -402,7 +402,7 @@ describe('with asynchronous storage', () => {
 
 describe('a start', () => {
   it('says that it is one, and what was found', () => {
-    const lone = new Lone({ log: [1, 2], term: 3, commit: 1, applied: 1 });
+    const lone = new TestNode({ log: [1, 2], term: 3, commit: 1, applied: 1 });
     expect(lone.eventsOf('became-follower')).toEqual([{ type: 'became-follower', term: 3, lead: NO_NODE, reason: 'started' }]);
     expect(lone.eventsOf('raft-started')).toEqual([
       { type: 'raft-started', peers: [1, 2, 3].map(id), term: 3, commit: 1, applied: 1, lastIndex: 2, lastTerm: 2 },

@@ -7,10 +7,10 @@
 import { assert } from '#base/assert.ts';
 import { NO_NODE, term as termOf, type NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Decision } from '#base/decision.ts';
+import type { ManualAction } from '#base/decision.ts';
 import { confChangeEntryType, encodeConfChange, type ConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
 import { isTracked, type Configuration } from '#etcd/raft/membership/configuration.ts';
-import type { Core, RaftSettings } from '#etcd/raft/core.ts';
+import type { RaftState, RaftSettings } from '#etcd/raft/core.ts';
 import { decide } from '#etcd/raft/decide/decide.ts';
 import type { Proposal } from '#etcd/raft/log/entry.ts';
 import { raftErrorText, type StepResult } from '#etcd/raft/error.ts';
@@ -28,13 +28,13 @@ const NO_TERM = termOf(0);
 
 /** Everything that a checkpoint of a node holds besides its storage; see checkpoint.ts. */
 export interface RawNodeState {
-  readonly core: Core;
+  readonly core: RaftState;
   readonly marks: ReadyMarks;
   readonly stepsOnAdvance: readonly Message[];
 }
 
 export class RawNode {
-  readonly #core: Core;
+  readonly #core: RaftState;
   readonly #marks: ReadyMarks;
   /** What {@link RawNode.advance} steps, while a Ready is out. */
   #stepsOnAdvance: readonly Message[];
@@ -66,7 +66,7 @@ export class RawNode {
     return { core: this.#core, marks: this.#marks, stepsOnAdvance: this.#stepsOnAdvance };
   }
 
-  get core(): Core {
+  get core(): RaftState {
     return this.#core;
   }
 
@@ -135,7 +135,7 @@ export class RawNode {
    * error.
    * @param decision what a person has it do with the message; undefined: its own step
    */
-  step(message: Message, decision?: Decision): StepResult {
+  step(message: Message, decision?: ManualAction): StepResult {
     if (!isStorageThread(message.from)) {
       if (isLocalMessage(message.type)) return { type: 'step-local-message', message: message.type };
       if (isResponseMessage(message.type) && !isTracked(this.#core.config, message.from))

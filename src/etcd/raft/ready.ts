@@ -9,7 +9,7 @@
  */
 
 import { logIndex, term as termOf } from '#base/brand.ts';
-import type { Core } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/core.ts';
 import { entriesSize, type Entry } from '#etcd/raft/log/entry.ts';
 import { APPEND_THREAD, APPLY_THREAD, type Message, type MsgStorageAppendResp } from '#etcd/raft/message.ts';
 import { isEmptyHardState, type HardState, type ReadState, type Snapshot, type SoftState } from '#etcd/raft/state.ts';
@@ -36,13 +36,13 @@ export interface ReadyMarks {
   hardState: HardState;
 }
 
-export const hardStateOf = (core: Core): HardState => ({ term: core.term, vote: core.vote, commit: core.log.committed });
-export const softStateOf = (core: Core): SoftState => ({ lead: core.lead, role: core.role.type });
+export const hardStateOf = (core: RaftState): HardState => ({ term: core.term, vote: core.vote, commit: core.log.committed });
+export const softStateOf = (core: RaftState): SoftState => ({ lead: core.lead, role: core.role.type });
 
-const softStateChanged = (core: Core, marks: ReadyMarks): boolean =>
+const softStateChanged = (core: RaftState, marks: ReadyMarks): boolean =>
   marks.softState.lead !== core.lead || marks.softState.role !== core.role.type;
 
-function changedHardState(core: Core, marks: ReadyMarks): HardState | undefined {
+function changedHardState(core: RaftState, marks: ReadyMarks): HardState | undefined {
   const { hardState: last } = marks;
   if (last.term === core.term && last.vote === core.vote && last.commit === core.log.committed) return undefined;
   const now = hardStateOf(core);
@@ -50,7 +50,7 @@ function changedHardState(core: Core, marks: ReadyMarks): HardState | undefined 
 }
 
 /** True if {@link collectReady} has something to show. */
-export function hasReady(core: Core, marks: ReadyMarks): boolean {
+export function hasReady(core: RaftState, marks: ReadyMarks): boolean {
   const { log } = core;
   return (
     core.messages.length > 0 ||
@@ -65,7 +65,7 @@ export function hasReady(core: Core, marks: ReadyMarks): boolean {
 }
 
 /** Looks at everything there is to do, without marking it as taken. */
-export function collectReady(core: Core, marks: ReadyMarks): Ready {
+export function collectReady(core: RaftState, marks: ReadyMarks): Ready {
   const { log, settings } = core;
   const entries = log.unstable.nextEntries();
   const hardState = changedHardState(core, marks);
@@ -88,7 +88,7 @@ export function collectReady(core: Core, marks: ReadyMarks): Ready {
   return ready;
 }
 
-function storageAppend(core: Core, ready: Ready): Message | undefined {
+function storageAppend(core: RaftState, ready: Ready): Message | undefined {
   const { hardState, entries, snapshot } = ready;
   const isNeeded = entries.length > 0 || hardState !== undefined || snapshot !== undefined || core.messagesAfterAppend.length > 0;
   if (!isNeeded) return undefined;
@@ -111,7 +111,7 @@ function storageAppend(core: Core, ready: Ready): Message | undefined {
  * done in order, so when this one is, all before it are. It carries the term, because a log that was replaced and
  * replaced back in between looks the same (A-B-A): an answer of an older term is not believed.
  */
-export function storageAppendResponse(core: Core, snapshot: Snapshot | undefined): MsgStorageAppendResp | undefined {
+export function storageAppendResponse(core: RaftState, snapshot: Snapshot | undefined): MsgStorageAppendResp | undefined {
   const hasEntries = core.log.unstable.entries.length > 0;
   if (!hasEntries && snapshot === undefined) return undefined;
   const last = hasEntries ? core.log.lastId() : { term: termOf(0), index: logIndex(0) };
@@ -126,7 +126,7 @@ export function storageAppendResponse(core: Core, snapshot: Snapshot | undefined
   };
 }
 
-function storageApply(core: Core, ready: Ready): Message | undefined {
+function storageApply(core: RaftState, ready: Ready): Message | undefined {
   const { committedEntries: entries } = ready;
   if (entries.length === 0) return undefined;
   return {
@@ -140,7 +140,7 @@ function storageApply(core: Core, ready: Ready): Message | undefined {
 }
 
 /** The message that reports entries as applied. */
-export const storageApplyResponse = (core: Core, entries: readonly Entry[]): Message => ({
+export const storageApplyResponse = (core: RaftState, entries: readonly Entry[]): Message => ({
   type: 'MsgStorageApplyResp',
   from: APPLY_THREAD,
   to: core.id,
@@ -153,7 +153,7 @@ export const storageApplyResponse = (core: Core, entries: readonly Entry[]): Mes
  * @returns without asynchronous storage, what {@link RawNode.advance} will step: what this node promised itself, in
  * order
  */
-export function acceptReady(core: Core, marks: ReadyMarks, ready: Ready): readonly Message[] {
+export function acceptReady(core: RaftState, marks: ReadyMarks, ready: Ready): readonly Message[] {
   if (ready.softState !== undefined) marks.softState = ready.softState;
   if (ready.hardState !== undefined) marks.hardState = ready.hardState;
   if (core.readStates.length > 0) core.readStates = [];
@@ -175,7 +175,7 @@ export function acceptReady(core: Core, marks: ReadyMarks, ready: Ready): readon
 }
 
 /** The marks of a node that just started. */
-export const initialMarks = (core: Core): ReadyMarks => ({ softState: softStateOf(core), hardState: hardStateOf(core) });
+export const initialMarks = (core: RaftState): ReadyMarks => ({ softState: softStateOf(core), hardState: hardStateOf(core) });
 
 /** True if nothing is in it. */
 export const isEmptyReady = (ready: Ready): boolean =>

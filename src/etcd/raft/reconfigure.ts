@@ -6,7 +6,7 @@ import { changeConfiguration, confChangeErrorText } from '#etcd/raft/membership/
 import { toV2, type ConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
 import { isLearner, isTracked, isVoter, toConfState, trackedIds, type Configuration } from '#etcd/raft/membership/configuration.ts';
 import { maybeCommit } from '#etcd/raft/replication/commit.ts';
-import type { Core, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
 import { newProgress } from '#etcd/raft/replication/progress.ts';
 import { broadcastAppend, maybeSendAppend, peersOf } from '#etcd/raft/replication/replicate.ts';
 import { becomeFollower } from '#etcd/raft/roles.ts';
@@ -17,14 +17,14 @@ import type { ConfState } from '#etcd/raft/state.ts';
  * @returns the configuration that is now active, to be kept with snapshots
  * @throws AssertionError if the change is impossible now: validation at proposal should have refused it
  */
-export function applyConfChange(core: Core, change: ConfChange): ConfState {
+export function applyConfChange(core: RaftState, change: ConfChange): ConfState {
   const outcome = changeConfiguration(core.config, toV2(change));
   assert(outcome.ok, () => (outcome.ok ? '' : `configuration change refused when applied: ${confChangeErrorText(outcome.error)}`));
   return switchConfiguration(core, outcome.config, outcome.fresh);
 }
 
 /** Keeps the progress of those who stay, begins that of new ones, and drops the others'. */
-function trackPeers(core: Core, role: LeaderRole, fresh: ReadonlySet<NodeId>): void {
+function trackPeers(core: RaftState, role: LeaderRole, fresh: ReadonlySet<NodeId>): void {
   for (const id of role.progress.keys()) if (!isTracked(core.config, id)) role.progress.delete(id);
   const next = logIndex(Math.max(core.log.lastIndex(), 1));
   for (const id of trackedIds(core.config)) {
@@ -37,7 +37,7 @@ function trackPeers(core: Core, role: LeaderRole, fresh: ReadonlySet<NodeId>): v
 }
 
 /** Makes a configuration the active one. */
-export function switchConfiguration(core: Core, config: Configuration, fresh: ReadonlySet<NodeId>): ConfState {
+export function switchConfiguration(core: RaftState, config: Configuration, fresh: ReadonlySet<NodeId>): ConfState {
   core.config = config;
   core.emit({ type: 'switched-to-configuration', config });
   const state = toConfState(config);

@@ -4,7 +4,7 @@ import { assert } from '#base/assert.ts';
 import { logIndex, NO_NODE, term as termOf, type NodeId, type Term } from '#base/brand.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { trackedIds } from '#etcd/raft/membership/configuration.ts';
-import type { Core, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
 import type { RaftEventFields } from '#etcd/raft/event.ts';
 import { becomeReplicate, newProgress, type Progress } from '#etcd/raft/replication/progress.ts';
 import { appendProposals } from '#etcd/raft/proposal.ts';
@@ -13,7 +13,7 @@ import { ReadQueue } from '#etcd/raft/reads/read-only.ts';
 /**
  * What every change of term or role begins with: a new term has no vote yet, and the election timeout is drawn anew.
  */
-function reset(core: Core, term: Term): void {
+function reset(core: RaftState, term: Term): void {
   if (core.term !== term) {
     assert(term > core.term, () => `term goes down from ${core.term} to ${term}`);
     core.term = term;
@@ -28,7 +28,7 @@ function reset(core: Core, term: Term): void {
 }
 
 /** Follows `lead` (NO_NODE if nobody is known to lead) in `term`. */
-export function becomeFollower(core: Core, term: Term, lead: NodeId, reason: RaftEventFields<'became-follower'>['reason']): void {
+export function becomeFollower(core: RaftState, term: Term, lead: NodeId, reason: RaftEventFields<'became-follower'>['reason']): void {
   reset(core, term);
   core.lead = lead;
   core.role = { type: 'follower' };
@@ -36,7 +36,7 @@ export function becomeFollower(core: Core, term: Term, lead: NodeId, reason: Raf
 }
 
 /** Begins a new term and votes for itself. */
-export function becomeCandidate(core: Core): void {
+export function becomeCandidate(core: RaftState): void {
   assert(core.role.type !== 'leader', () => `leader of term ${core.term} cannot become candidate`);
   reset(core, termOf(core.term + 1));
   core.vote = core.id;
@@ -45,7 +45,7 @@ export function becomeCandidate(core: Core): void {
 }
 
 /** Asks whether an election could be won: changes neither term nor vote (dissertation §9.6). */
-export function becomePreCandidate(core: Core): void {
+export function becomePreCandidate(core: RaftState): void {
   assert(core.role.type !== 'leader', () => `leader of term ${core.term} cannot become pre-candidate`);
   core.lead = NO_NODE;
   core.role = { type: 'pre-candidate', votes: new Map() };
@@ -55,7 +55,7 @@ export function becomePreCandidate(core: Core): void {
 /**
  * Wins the election: every peer is probed, and the term begins with an empty entry (paper §8), which can be committed.
  */
-export function becomeLeader(core: Core): LeaderRole {
+export function becomeLeader(core: RaftState): LeaderRole {
   assert(core.role.type === 'candidate', () => `${core.role.type} of term ${core.term} cannot become leader`);
   reset(core, core.term);
   core.lead = core.id;

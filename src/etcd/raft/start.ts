@@ -5,7 +5,7 @@ import { logIndex, NO_NODE } from '#base/brand.ts';
 import type { Prng } from '#base/prng.ts';
 import { EMPTY_CONFIGURATION, isSameConfState, voterIds } from '#etcd/raft/membership/configuration.ts';
 import { restoreConfiguration } from '#etcd/raft/membership/conf-changer.ts';
-import { coreFrom, type Core, type RaftSettings } from '#etcd/raft/core.ts';
+import { coreFrom, type RaftState, type RaftSettings } from '#etcd/raft/core.ts';
 import { NO_LIMIT } from '#etcd/raft/log/entry.ts';
 import { isStorageThread } from '#etcd/raft/message.ts';
 import { RaftLog } from '#etcd/raft/log/raft-log.ts';
@@ -57,7 +57,7 @@ export function settingsOf(config: RaftConfig): RaftSettings {
 }
 
 /** A node as it is after its process started: a follower of nobody. */
-export function startCore(settings: RaftSettings): Core {
+export function startCore(settings: RaftSettings): RaftState {
   const { storage, onEvent: emit, id } = settings;
   const { hardState, confState } = storage.initialState();
   const log = new RaftLog(storage, emit, settings.maxCommittedSizePerReady);

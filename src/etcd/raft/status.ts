@@ -2,7 +2,7 @@
 
 import { NO_NODE, type LogIndex, type NodeId, type Term } from '#base/brand.ts';
 import { compareIds, type Configuration } from '#etcd/raft/membership/configuration.ts';
-import type { Core } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/core.ts';
 import type { ProgressView } from '#etcd/raft/replication/progress.ts';
 import { viewOf } from '#etcd/raft/replication/replicate.ts';
 import type { RoleType } from '#etcd/raft/state.ts';
@@ -39,7 +39,7 @@ const NO_PROGRESS: ReadonlyMap<NodeId, ProgressView> = new Map();
 const NO_VOTES: ReadonlyMap<NodeId, boolean> = new Map();
 
 /** Takes a picture of a node. */
-export function basicStatusOf(core: Core): BasicStatus {
+export function basicStatusOf(core: RaftState): BasicStatus {
   const { role, log } = core;
   return {
     id: core.id,
@@ -60,7 +60,7 @@ export function basicStatusOf(core: Core): BasicStatus {
 }
 
 /** A leader's view of all peers and itself, ids ascending; empty on other roles. */
-export function progressOf(core: Core): ReadonlyMap<NodeId, ProgressView> {
+export function progressOf(core: RaftState): ReadonlyMap<NodeId, ProgressView> {
   const { role } = core;
   if (role.type !== 'leader') return NO_PROGRESS;
   const sorted = [...role.progress].sort(([a], [b]) => compareIds(a, b));

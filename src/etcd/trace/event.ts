@@ -9,7 +9,7 @@
  * Nobody decodes on the hot path: the page decodes the part that it shows.
  */
 
-import { present } from '#base/assert.ts';
+import { assertDefined } from '#base/assert.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { eventIdFromNumber, eventId, simTime, type EventId, type SimTime } from '#base/brand.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
@@ -174,7 +174,7 @@ export class TraceWriter {
   /** Appends an event and returns its id. */
   emit<K extends TraceKind>(type: K, at: SimTime, cause: EventId, fields: TraceFields<K>): EventId {
     const id = eventId(this.#actor, this.#next++);
-    const layout = present(LAYOUT_BY_TYPE.get(type), type);
+    const layout = assertDefined(LAYOUT_BY_TYPE.get(type), type);
     const w = this.#out;
     const start = w.beginBytes();
     w.varint(id).varint(cause).varint(at).varint(layout.kind);

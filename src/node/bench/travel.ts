@@ -5,7 +5,7 @@
 
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import { ChunkPool } from '#runtime/past/chunk-pool.ts';
-import { PAST_INTERVAL_MICROS, Past } from '#runtime/past/past.ts';
+import { PAST_INTERVAL_MICROS, CheckpointCache } from '#runtime/past/past.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { WarmUp } from '#runtime/past/replay/warm-up.ts';
 import { proveGap, replayTo, type Replay } from '#runtime/past/replay/replica.ts';
@@ -45,7 +45,7 @@ export async function rows(): Promise<readonly Row[]> {
     .flatMap((config) => config.clientUrls)
     .join(',');
   const pool = new ChunkPool();
-  const past = Past.begin(pool);
+  const past = CheckpointCache.begin(pool);
   const environment = {
     now: wallMicros,
     after: (millis: number, run: () => void) => {

@@ -3,12 +3,12 @@
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
 import { simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { playUntil, playWhileNot } from '#sim/hosts/player.ts';
+import { advanceTo, playWhileNot } from '#sim/hosts/player.ts';
 import { leaderName } from '#sim/conditions/answers.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 const REPETITIONS = 5;
 const IDLE_SECONDS = 200;
@@ -18,26 +18,26 @@ const LANES = 100;
 const wall = (): number => Number(process.hrtime.bigint()) / 1e9;
 
 /** A cluster with a leader, and its host. */
-function cluster(nodes: number, seed: number): { readonly world: World; readonly host: ReturnType<typeof createEtcdHost> } {
-  const world = World.begin({ spec: newRunSpec(seed, { ...defaultRunOptions(), nodes }), programs: LOAD_PROGRAMS });
+function cluster(nodes: number, seed: number): { readonly sim: Simulator; readonly host: ReturnType<typeof createEtcdHost> } {
+  const sim = Simulator.begin({ spec: newRunSpec(seed, { ...defaultRunOptions(), nodes }), programs: LOAD_PROGRAMS });
   const host = createEtcdHost();
-  if (!playWhileNot(world, host, () => leaderName(world) !== undefined, simTime(30_000_000)))
+  if (!playWhileNot(sim, host, () => leaderName(sim) !== undefined, simTime(30_000_000)))
     throw new Error('no leader within 30 virtual seconds');
-  return { world, host };
+  return { sim, host };
 }
 
 function idle(seed: number): number {
-  const { world, host } = cluster(5, seed);
+  const { sim, host } = cluster(5, seed);
   const began = wall();
-  playUntil(world, host, simTime(world.now + IDLE_SECONDS * 1_000_000));
+  advanceTo(sim, host, simTime(sim.now + IDLE_SECONDS * 1_000_000));
   return IDLE_SECONDS / (wall() - began);
 }
 
 function loaded(seed: number): { readonly virtual: number; readonly puts: number } {
-  const { world, host } = cluster(3, seed);
-  const before = world.core.slots[0]?.status?.revision ?? 0;
-  const endpoints = world.core.slots.flatMap((s) => s.config.clientUrls).join(',');
-  world.submit({
+  const { sim, host } = cluster(3, seed);
+  const before = sim.core.slots[0]?.status?.revision ?? 0;
+  const endpoints = sim.core.slots.flatMap((s) => s.config.clientUrls).join(',');
+  sim.submit({
     type: 'start',
     process: 'load',
     client: 'load',
@@ -47,9 +47,9 @@ function loaded(seed: number): { readonly virtual: number; readonly puts: number
     columns: 0,
   });
   const began = wall();
-  playUntil(world, host, simTime(world.now + LOAD_SECONDS * 1_000_000));
+  advanceTo(sim, host, simTime(sim.now + LOAD_SECONDS * 1_000_000));
   const seconds = wall() - began;
-  const puts = Math.max(...world.core.slots.map((s) => s.status?.revision ?? 0)) - before;
+  const puts = Math.max(...sim.core.slots.map((s) => s.status?.revision ?? 0)) - before;
   return { virtual: LOAD_SECONDS / seconds, puts: puts / seconds };
 }
 

@@ -14,15 +14,15 @@ import {
   REPLAYS,
   REPLAYS_MAX,
   type Answer,
-  type Decision,
+  type DecisionPoint,
   type DecisiveStep,
   type Progress,
 } from '#analysis/decision-point/decide.ts';
-import type { Outcome } from '#analysis/decision-point/outcome.ts';
+import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
 import { fallenIn, recordsBetween, type PlayedRun } from '#analysis/decision-point/replay.ts';
 import { hasMoments } from '#terminal/predicate/predicate-eval.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
-import { worldCommandLine } from '#terminal/world-command-line.ts';
+import { simCommandLine } from '#terminal/world-command-line.ts';
 import { readScript } from '#base/files/script.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
 import { traceLine } from '#runtime/past/replay/trace-text.ts';
@@ -89,7 +89,7 @@ function readRun(file: string, broken: readonly BrokenRule[]): PlayedRun {
 }
 
 /** What is asked about; undefined if no such guarantee fell. @throws Refusal */
-function readOutcome(text: string, run: PlayedRun): Outcome | undefined {
+function readOutcome(text: string, run: PlayedRun): TargetOutcome | undefined {
   const parsed = parsePredicate(text);
   if (parsed.type === 'error') throw new Refusal(`${text}: ${parsed.message} (at ${parsed.column})`);
   const condition = parsed.predicate;
@@ -102,7 +102,7 @@ function readOutcome(text: string, run: PlayedRun): Outcome | undefined {
 const seconds = (micros: number): string => `${(micros / 1e6).toFixed(6)} s`;
 const percent = (share: number): string => `${Math.round(share * 100)}%`;
 
-function curveLines({ curves }: Decision): readonly string[] {
+function curveLines({ curves }: DecisionPoint): readonly string[] {
   return curves.flatMap(({ line, points }) => [
     '',
     line === 'recorded' ? 'with all that was done after it' : 'without faults and maintenance after it',
@@ -115,9 +115,9 @@ function curveLines({ curves }: Decision): readonly string[] {
 /** What was done there; where nothing was, what the members did. */
 function stepLines(run: PlayedRun, { at, before, from, to, interventions }: DecisiveStep): readonly string[] {
   const head = `${seconds(at)}: ${percent(from)} before, ${percent(to)} after; just before is ${seconds(before)}`;
-  if (interventions.length > 0) return ['', head, ...interventions.map(({ command }) => `  ${worldCommandLine(command) ?? ''}`)];
-  const { world, records } = recordsBetween(run, before, at);
-  const nameOf = (actor: number): string => world.core.slots[actor - 1]?.name ?? world.core.clients.get(actor)?.name ?? `${actor}`;
+  if (interventions.length > 0) return ['', head, ...interventions.map(({ command }) => `  ${simCommandLine(command) ?? ''}`)];
+  const { sim, records } = recordsBetween(run, before, at);
+  const nameOf = (actor: number): string => sim.core.slots[actor - 1]?.name ?? sim.core.clients.get(actor)?.name ?? `${actor}`;
   const lines = records.map((record) => traceLine(record, nameOf)).filter(({ kind }) => TOLD.test(kind));
   return ['', head, ...lines.map(({ actor, kind, fields }) => `  ${actor} ${kind} ${fields.map((field) => field.join(' ')).join(', ')}`)];
 }
@@ -167,7 +167,7 @@ function main(args: readonly string[]): number {
   return answer.type === 'absent' ? EXITS.absent : EXITS.answered;
 }
 
-function report(text: string, run: PlayedRun, outcome: Outcome | undefined, decision: Decision): void {
+function report(text: string, run: PlayedRun, outcome: TargetOutcome | undefined, decision: DecisionPoint): void {
   const { outcomeAt, replays, steps } = decision;
   const what = outcome?.type === 'guarantee' || outcome?.type === 'checked' ? `violated ${outcome.property}` : text;
   const [first] = steps;

@@ -16,7 +16,7 @@ import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import type { GivenLog, LogProblem } from '#analysis/incident/log/read-logs.ts';
 import { partBegins, playedPart } from '#analysis/incident/parts.ts';
-import { tellIncident } from '#analysis/incident/tell.ts';
+import { analyzeIncident } from '#analysis/incident/tell.ts';
 import { timeText } from '#analysis/incident/log/time.ts';
 import { chineseIncident } from '#analysis/incident/messages/zh.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
@@ -78,7 +78,7 @@ function tell(paths: readonly string[]): Incident {
   let logs = files.map(({ file }) => read(file));
   const year = new Date(Math.max(...files.map(({ file }) => statSync(file).mtimeMs))).getUTCFullYear();
   for (;;) {
-    const steps = tellIncident(logs, year);
+    const steps = analyzeIncident(logs, year);
     let step = steps.next();
     while (step.done !== true) step = steps.next();
     const result = step.value;

@@ -9,10 +9,10 @@
 import { readFileSync, statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 
-import { kindText, whatIs } from '#base/files/kind.ts';
+import { kindText, detectFileType } from '#base/files/kind.ts';
 import { FILE_BYTES_MAX, problemText } from '#base/files/problem.ts';
 import { readText } from '#base/files/text.ts';
-import { judgeHistory } from '#analysis/jepsen/judge.ts';
+import { checkHistoryFile } from '#analysis/jepsen/judge.ts';
 import { MODELS, type ModelName } from '#analysis/jepsen/model.ts';
 import { operationText } from '#analysis/jepsen/operation-text.ts';
 import { typedValue } from '#analysis/jepsen/value.ts';
@@ -31,9 +31,9 @@ function judge(file: string, { model, initial }: Wanted): { readonly lines: read
   const bytes = new Uint8Array(readFileSync(file));
   const text = readText(bytes);
   if (text.type === 'error') throw new Error(problemText(text.problem));
-  const judged = judgeHistory(text.text, { model, initial: initial === undefined ? undefined : [typedValue(initial)] });
+  const judged = checkHistoryFile(text.text, { model, initial: initial === undefined ? undefined : [typedValue(initial)] });
   if (judged.type === 'error') {
-    const given = whatIs(bytes);
+    const given = detectFileType(bytes);
     const isOther = given.type === 'other' && given.kind !== 'history' && given.kind !== 'data';
     throw new Error(isOther ? `not a history: it looks like ${kindText(given.kind)}` : `line ${judged.line}: ${judged.message}`);
   }

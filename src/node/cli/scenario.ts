@@ -121,7 +121,7 @@ function play({ check, calm, broken }: Arguments, text: string, sink: { readonly
   }
   const seen = new SeenViolations();
   const looking = { listener: seen.listener, violations: seen.names };
-  const { failure, world } = playScenarioSync({ ...setup, ...looking, programs: PROGRAMS }, createEtcdHost(), {
+  const { failure, sim } = playScenarioSync({ ...setup, ...looking, programs: PROGRAMS }, createEtcdHost(), {
     begun: (begun) => seen.begun(begun),
     over: ({ work }, played) =>
       seen.played(
@@ -129,7 +129,7 @@ function play({ check, calm, broken }: Arguments, text: string, sink: { readonly
         work.map(({ actor }) => actor),
       ),
   });
-  return { violations: [], failure, hash: world.traceHash().hash };
+  return { violations: [], failure, hash: sim.traceHash().hash };
 }
 
 process.exitCode = main(process.argv.slice(2));

@@ -23,7 +23,7 @@ function play(text: string) {
   return {
     printed,
     failure: failure === undefined ? undefined : `${failure.line}: ${failure.text}: ${failure.message}\n${printed}`,
-    hash: end.world.traceHash().hash,
+    hash: end.sim.traceHash().hash,
   };
 }
 

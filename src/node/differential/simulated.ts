@@ -1,6 +1,6 @@
 /** The simulated cluster as a target: each request is a curl in a client of the world, virtual time jumps. */
 
-import { Lab, labOptions, type Outcome, type RecordedCluster } from '#node/conformance/etcd/lab.ts';
+import { Lab, labOptions, type ProcessOutput, type RecordedCluster } from '#node/conformance/etcd/lab.ts';
 import { curlWords, type Answer, type RequestOperation } from '#node/differential/operation.ts';
 import type { Target } from '#node/differential/target.ts';
 
@@ -10,7 +10,7 @@ const SETTLE_MICROS = 300_000;
 const TRAILER = 'Grpc-Trailer-Content-Type: application/grpc\r\n';
 
 /** Takes `curl -i`'s output apart. */
-function answerOf({ stdout, code }: Outcome): Answer {
+function answerOf({ stdout, code }: ProcessOutput): Answer {
   const outcome = code === '0' ? 'ended' : code === '28' || code.startsWith('signal') ? 'open' : 'broken';
   const cut = stdout.indexOf('\r\n\r\n');
   if (cut < 0) return { outcome, status: 0, headers: [], body: '' };

@@ -6,18 +6,18 @@
 import { Code } from '#etcd/api/errors.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { OutsideConnection, OutsideListener } from '#sim/outside/clients.ts';
-import type { OutsideInput } from '#sim/outside/input.ts';
+import type { ExternalConnection, ExternalListener } from '#sim/outside/clients.ts';
+import type { ExternalInput } from '#sim/outside/input.ts';
 
 /** The simulated cluster behind the ports: in this process, or in a tab. */
 export interface Backend {
-  connect(about: OutsideConnection, listener: OutsideListener): BackendConnection;
+  connect(about: ExternalConnection, listener: ExternalListener): BackendConnection;
   /** The longest request that a member takes, in bytes. */
   readonly requestBytesMax: () => number;
 }
 
 export interface BackendConnection {
-  send(input: OutsideInput): void;
+  send(input: ExternalInput): void;
   close(): void;
   /** Whether responses are held back, because the client is frozen or cut off. */
   readonly isSilent: () => boolean;
@@ -48,7 +48,7 @@ const refusalEvent = (reason: string): CallEvent => ({ type: 'end', code: Code.R
 /** Mutable; ends with its TCP connection. */
 export class Connection {
   readonly #backend: Backend;
-  readonly #about: Omit<OutsideConnection, 'agent'>;
+  readonly #about: Omit<ExternalConnection, 'agent'>;
   readonly #disconnect: () => void;
   #upstream: BackendConnection | undefined;
   #refusal: string | undefined;
@@ -57,7 +57,7 @@ export class Connection {
   readonly #calls = new Map<number, (event: CallEvent) => void>();
 
   /** @param disconnect ends the TCP connection */
-  constructor(backend: Backend, about: Omit<OutsideConnection, 'agent'>, disconnect: () => void) {
+  constructor(backend: Backend, about: Omit<ExternalConnection, 'agent'>, disconnect: () => void) {
     this.#backend = backend;
     this.#about = about;
     this.#disconnect = disconnect;
@@ -72,7 +72,7 @@ export class Connection {
   }
 
   /** @param receive gets the events of the response; the last is `end`, or the last `http-body` */
-  open(agent: string, input: WithoutCall<Extract<OutsideInput, { do: 'call' | 'http' }>>, receive: (event: CallEvent) => void): Call {
+  open(agent: string, input: WithoutCall<Extract<ExternalInput, { do: 'call' | 'http' }>>, receive: (event: CallEvent) => void): Call {
     const refusal = this.#refusal ?? (this.#calls.size >= CALLS_MAX ? `a connection has at most ${CALLS_MAX} open calls` : undefined);
     if (refusal !== undefined) {
       receive(refusalEvent(refusal));
@@ -83,7 +83,7 @@ export class Connection {
     const call = this.#next++;
     this.#calls.set(call, receive);
     upstream.send({ ...input, call });
-    const send = (more: OutsideInput): void => {
+    const send = (more: ExternalInput): void => {
       if (this.#calls.has(call)) upstream.send(more);
     };
     let taken = 0;
@@ -116,7 +116,7 @@ export class Connection {
     this.#closeTimer ??= setTimeout(this.#disconnect, CLOSE_REFUSED_MILLIS);
   }
 
-  readonly #listener: OutsideListener = {
+  readonly #listener: ExternalListener = {
     call: (call, event) => {
       const receive = this.#calls.get(call);
       if (receive === undefined) return;

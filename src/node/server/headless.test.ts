@@ -138,15 +138,15 @@ describe('the ports of a headless cluster', () => {
     for (const value of ['1', '2', '3']) await client.ask(KVService.Put, put('a', value));
     await fetch(`${cluster.endpoints[1] ?? ''}/version`);
     await stream.until(4);
-    const { world, violations } = await cluster.stop();
+    const { sim, violations } = await cluster.stop();
     expect(violations).toEqual([]);
-    if (world === undefined) throw new Error('there was a world');
-    expect([...world.core.clients.values()].map(({ name }) => name)).toContain('tester-1');
+    if (sim === undefined) throw new Error('there was a world');
+    expect([...sim.core.clients.values()].map(({ name }) => name)).toContain('tester-1');
     const again = playScenarioSync(
-      { text: runScript(world), programs: PROGRAMS, print: () => undefined, output: () => undefined },
+      { text: runScript(sim), programs: PROGRAMS, print: () => undefined, output: () => undefined },
       createEtcdHost(),
     );
     expect(again.failure).toBeUndefined();
-    expect(again.world.traceHash()).toEqual(world.traceHash());
+    expect(again.sim.traceHash()).toEqual(sim.traceHash());
   });
 });

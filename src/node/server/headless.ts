@@ -6,12 +6,12 @@
 import { once } from 'node:events';
 
 import { SeenViolations } from '#analysis/checker/live/seen-violations.ts';
-import type { RunOptionsInput, WorldCommand } from '#terminal/world-command.ts';
+import type { RunOptionsInput, SimCommand } from '#terminal/world-command.ts';
 import { passTo, playNext, type Steps } from '#sim/hosts/demands.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { membersToTrim } from '#sim/hosts/log-limit.ts';
 import { leaderName } from '#sim/conditions/answers.ts';
-import { OutsideClients } from '#sim/outside/clients.ts';
+import { ExternalClients } from '#sim/outside/clients.ts';
 import { addressesOf, placesOf } from '#sim/outside/places.ts';
 import { simTime } from '#base/brand.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
@@ -19,7 +19,7 @@ import { possibleState } from '#analysis/reachability/play-command/possible.ts';
 import type { ScenarioProgress } from '#sim/scenario/progress.ts';
 import { playScenario, type ScenarioFailure } from '#sim/scenario/scenario.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import type { Backend } from '#node/server/connection.ts';
 import { withHostAddresses } from '#node/server/ports/host-addresses.ts';
@@ -28,7 +28,7 @@ import { WallClock } from '#node/server/wall-clock.ts';
 
 export interface HeadlessSetup {
   /** Called with each command of the run, even if the run is too long to be recorded. */
-  readonly onCommand?: (command: WorldCommand) => void;
+  readonly onCommand?: (command: SimCommand) => void;
   /** The scenario file, '' for none. */
   readonly text: string;
   readonly cluster: RunOptionsInput;
@@ -47,7 +47,7 @@ export interface HeadlessEnd {
   readonly unfinished: ScenarioProgress | undefined;
   /** Properties of Raft and etcd that were violated. */
   readonly violations: readonly string[];
-  readonly world: World | undefined;
+  readonly sim: Simulator | undefined;
   /** How many instants of that world were played. */
   readonly instants: number;
 }
@@ -64,10 +64,10 @@ const LOCAL_LATENCIES: RunOptionsInput = {
 const IDLE_MICROS = 1_000_000;
 
 /** Lets a world go on for ever. */
-function* runForever(world: World): Steps<never> {
+function* runForever(sim: Simulator): Steps<never> {
   for (;;) {
-    if (world.nextInstantAt() === undefined) yield* passTo(world, simTime(world.now + IDLE_MICROS));
-    else yield* playNext(world);
+    if (sim.nextStepAt() === undefined) yield* passTo(sim, simTime(sim.now + IDLE_MICROS));
+    else yield* playNext(sim);
   }
 }
 
@@ -77,14 +77,14 @@ export class HeadlessCluster {
   readonly #seen = new SeenViolations();
   readonly #clock: WallClock;
   readonly #ports: MemberPorts;
-  #clients = new OutsideClients();
-  #world: World | undefined;
+  #clients = new ExternalClients();
+  #sim: Simulator | undefined;
   #portFailure: Error | undefined;
   #hasWarnedOfLength = false;
   #instants = 0;
   /** Violations in clusters that `play new` has replaced. */
   readonly #earlierViolations: string[] = [];
-  readonly #commands: WorldCommand[] = [];
+  readonly #commands: SimCommand[] = [];
   readonly #events = new EventTarget();
 
   constructor(setup: HeadlessSetup) {
@@ -92,55 +92,55 @@ export class HeadlessCluster {
     const host = createEtcdHost();
     const { hostPort } = setup;
     const backend = withHostAddresses(this.#backend(), () =>
-      this.#world === undefined || hostPort === undefined ? [] : addressesOf(this.#world, hostPort),
+      this.#sim === undefined || hostPort === undefined ? [] : addressesOf(this.#sim, hostPort),
     );
     this.#ports = new MemberPorts(backend, (port, error) => {
       this.#portFailure ??= new Error(`port ${port} of 127.0.0.1 cannot be opened: ${error.message}; --client-port takes others`);
       this.stop();
     });
-    const submitPending = (world: World): boolean => {
+    const submitPending = (sim: Simulator): boolean => {
       const acts = this.#commands.splice(0);
       if (!this.#clients.isWaiting && acts.length === 0) return false;
-      const before = world.commandCount;
+      const before = sim.commandCount;
       for (const command of acts) {
-        const done = world.submit(command);
+        const done = sim.submit(command);
         if (done.type === 'error') setup.print(`play: ${done.message}\n`);
       }
-      for (const refusal of this.#clients.submit(world)) setup.print(`a client was refused: ${refusal}\n`);
-      if (world.commandCount === before) return false;
+      for (const refusal of this.#clients.submit(sim)) setup.print(`a client was refused: ${refusal}\n`);
+      if (sim.commandCount === before) return false;
       // Only input from outside leads to trimming, so a scenario without clients always produces the same trace.
-      const nodes = membersToTrim(world, host);
-      if (nodes.length > 0) world.submit({ type: 'trim', nodes });
+      const nodes = membersToTrim(sim, host);
+      if (nodes.length > 0) sim.submit({ type: 'trim', nodes });
       return true;
     };
     this.#clock = new WallClock(host, submitPending, {
-      begun: (world) => this.#begin(world),
-      over: ({ work }, world) => {
+      begun: (sim) => this.#begin(sim),
+      over: ({ work }, sim) => {
         this.#seen.played(
-          world,
+          sim,
           work.map(({ actor }) => actor),
         );
         this.#instants++;
-        this.#warnIfTooLong(world);
-        this.#ports.update(placesOf(world, hostPort));
-        if (leaderName(world) !== undefined) this.#events.dispatchEvent(new Event('leader'));
+        this.#warnIfTooLong(sim);
+        this.#ports.update(placesOf(sim, hostPort));
+        if (leaderName(sim) !== undefined) this.#events.dispatchEvent(new Event('leader'));
       },
     });
   }
 
   /** Undefined before the run has begun. */
-  get world(): World | undefined {
-    return this.#world;
+  get sim(): Simulator | undefined {
+    return this.#sim;
   }
 
   /** Client URLs of the running members. */
   get endpoints(): readonly string[] {
-    return this.#world === undefined ? [] : placesOf(this.#world, this.#setup.hostPort).map(({ port }) => `http://127.0.0.1:${port}`);
+    return this.#sim === undefined ? [] : placesOf(this.#sim, this.#setup.hostPort).map(({ port }) => `http://127.0.0.1:${port}`);
   }
 
   /** Resolves when a member leads and the ports are open; false if one of them could not be. */
   async ready(): Promise<boolean> {
-    if (this.#world === undefined || leaderName(this.#world) === undefined) await once(this.#events, 'leader');
+    if (this.#sim === undefined || leaderName(this.#sim) === undefined) await once(this.#events, 'leader');
     await this.#ports.opened();
     return this.#portFailure === undefined;
   }
@@ -191,11 +191,11 @@ export class HeadlessCluster {
     );
     if (end !== undefined && end.failure === undefined) {
       played();
-      await this.#clock.play(runForever(end.world));
+      await this.#clock.play(runForever(end.sim));
     }
     const unfinished = end?.failure === undefined ? progress?.() : undefined;
     const violations = [...new Set([...this.#earlierViolations, ...this.#seen.names()])];
-    return { failure: end?.failure, unfinished, violations, world: this.#world, instants: this.#instants };
+    return { failure: end?.failure, unfinished, violations, sim: this.#sim, instants: this.#instants };
   }
 
   stop(): void {
@@ -203,27 +203,27 @@ export class HeadlessCluster {
   }
 
   /** Does something to the cluster now, as a `play` line would. */
-  act(command: WorldCommand): void {
+  act(command: SimCommand): void {
     this.#commands.push(command);
     this.#clock.wake();
   }
 
-  #begin(world: World): void {
+  #begin(sim: Simulator): void {
     // A run that was loaded from a file has its commands from the start.
-    for (const { command } of world.spec().commands) this.#setup.onCommand?.(command);
-    const isFirst = this.#world === undefined;
+    for (const { command } of sim.spec().commands) this.#setup.onCommand?.(command);
+    const isFirst = this.#sim === undefined;
     this.#earlierViolations.push(...this.#seen.names());
     this.#instants = 0;
-    this.#seen.begun(world);
-    this.#world = world;
+    this.#seen.begun(sim);
+    this.#sim = sim;
     if (isFirst) return;
     // A new cluster: close the connections to the old one.
-    this.#clients = new OutsideClients();
+    this.#clients = new ExternalClients();
     this.#ports.update([]);
   }
 
-  #warnIfTooLong(world: World): void {
-    if (this.#setup.recordedBytesMax === undefined || world.isRecorded || this.#hasWarnedOfLength) return;
+  #warnIfTooLong(sim: Simulator): void {
+    if (this.#setup.recordedBytesMax === undefined || sim.isRecorded || this.#hasWarnedOfLength) return;
     this.#hasWarnedOfLength = true;
     this.#setup.print('The run has become too long to be recorded; it goes on, and cannot be played again.\n');
   }
@@ -241,10 +241,10 @@ export class HeadlessCluster {
             line.close();
             this.#clock.wake();
           },
-          isSilent: () => this.#world !== undefined && line.isSilent(this.#world),
+          isSilent: () => this.#sim !== undefined && line.isSilent(this.#sim),
         };
       },
-      requestBytesMax: () => this.#world?.options.maxRequestBytes ?? 0,
+      requestBytesMax: () => this.#sim?.options.maxRequestBytes ?? 0,
     };
   }
 }

@@ -4,7 +4,7 @@ import type { Steps } from '#sim/hosts/demands.ts';
 import { supplyFor, type ScenarioWatcher } from '#sim/scenario/driver.ts';
 import type { SyncNodeHost } from '#sim/state/node-host.ts';
 import { simTime, type SimTime } from '#base/brand.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** Node's timers are no finer: what is due within it is played at once. */
 const EARLY_MICROS = 1000;
@@ -15,7 +15,7 @@ const SLICE_MILLIS = 5;
 const WAIT_MILLIS_MAX = 1000;
 
 /** Submits pending input to the world. @returns whether there was any */
-export type SubmitPending = (world: World) => boolean;
+export type SubmitPending = (sim: Simulator) => boolean;
 
 /** Mutable; plays one run after the other. */
 export class WallClock {
@@ -61,14 +61,14 @@ export class WallClock {
         next = steps.next(supplyFor(demand, this.#host, this.#watcher));
         continue;
       }
-      const come = await this.#pass(demand.world, demand.until);
+      const come = await this.#pass(demand.sim, demand.until);
       if (this.#stopped) return undefined;
       next = steps.next({ type: 'passed', come });
     }
   }
 
   /** Waits until a virtual time has come. @returns false if the world was given something before */
-  async #pass(world: World, until: SimTime): Promise<boolean> {
+  async #pass(sim: Simulator, until: SimTime): Promise<boolean> {
     for (;;) {
       if (this.#stopped) return false;
       if (performance.now() - this.#yielded > SLICE_MILLIS) await this.#wait(0);
@@ -77,10 +77,10 @@ export class WallClock {
         this.#zero += (now - until) / 1000;
         now = until;
       }
-      const next = world.nextInstantAt() ?? Infinity;
-      const present = Math.floor(Math.min(until, next, Math.max(now, world.now)));
-      if (present > world.now) world.advanceTo(simTime(present));
-      if (this.#submitPending(world)) return false;
+      const next = sim.nextStepAt() ?? Infinity;
+      const present = Math.floor(Math.min(until, next, Math.max(now, sim.now)));
+      if (present > sim.now) sim.advanceTo(simTime(present));
+      if (this.#submitPending(sim)) return false;
       if (now + EARLY_MICROS >= until) return true;
       await this.#wait(Math.min(WAIT_MILLIS_MAX, (until - now) / 1000 - 1));
     }

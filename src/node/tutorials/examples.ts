@@ -4,13 +4,13 @@
  */
 
 /** `works`: as real etcd does. `explained`: it cannot do anything here, or is wrong there, and a sentence says so. */
-export type Outcome = 'works' | 'explained';
+export type ExampleSupport = 'works' | 'explained';
 
 export interface Example {
   readonly id: string;
   /** As it would be pasted, prompts and line numbers with it. */
   readonly paste: string;
-  readonly outcome: Outcome;
+  readonly outcome: ExampleSupport;
   /** Texts that its output holds. `ID` stands for 16 hexadecimal digits. */
   readonly says: readonly string[];
   /** Virtual milliseconds to wait afterwards. */

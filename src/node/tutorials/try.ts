@@ -2,7 +2,7 @@
 
 import { cleanPaste } from '#terminal/text/paste.ts';
 import type { Example, Part } from '#node/tutorials/examples.ts';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
 /** What an example printed, and what of that was expected and is not there. */
 export interface Tried {
@@ -19,7 +19,7 @@ const comparable = (text: string): string => text.replace(/\b[0-9a-f]{16}\b/g, '
 
 /** Examples in their order. */
 export function tryPart(part: Part): readonly Tried[] {
-  const lab = new ShellLab({ nodes: part.nodes, enableV2: part.v2 === true }, {}, COLUMNS);
+  const lab = new ShellFixture({ nodes: part.nodes, enableV2: part.v2 === true }, {}, COLUMNS);
   lab.pass(2000);
   const watching: { readonly example: Example; readonly printed: () => string; readonly end: () => void }[] = [];
   const tried = part.examples.flatMap((example): readonly Tried[] => {

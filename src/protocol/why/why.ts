@@ -5,7 +5,7 @@
  */
 
 import type { FeedItem } from '#protocol/feed.ts';
-import type { MemberLife, MemberRole, MessageView } from '#protocol/frame.ts';
+import type { ProcessStatus, MemberRole, MessageView } from '#protocol/frame.ts';
 
 /**
  * Why one member hears nothing of another. `lost`: what was sent last did not get there; `missed`: it found nobody
@@ -202,7 +202,7 @@ export type WhyFact =
   | { readonly type: 'by-chance'; readonly from: string; readonly to: string }
   | { readonly type: 'dropped-by-visitor' }
   | { readonly type: 'inbox-full'; readonly member: string }
-  | { readonly type: 'endpoint-silent'; readonly member: string; readonly reason: Exclude<MemberLife, 'up'> }
+  | { readonly type: 'endpoint-silent'; readonly member: string; readonly reason: Exclude<ProcessStatus, 'up'> }
   | { readonly type: 'held-by-network'; readonly client: string; readonly member: string }
   | { readonly type: 'waits-for-leader'; readonly member: string }
   /**

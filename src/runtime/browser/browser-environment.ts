@@ -1,6 +1,6 @@
 /** The conductor's {@link Environment} in a worker of a browser. */
 
-import { present } from '#base/assert.ts';
+import { assertDefined } from '#base/assert.ts';
 import type { Environment, Storage } from '#runtime/workers/environment.ts';
 import type { Shell } from '#runtime/terminal/terminals.ts';
 import type { WorkerPort } from '#runtime/workers/node-client.ts';
@@ -117,7 +117,7 @@ export const browserEnvironment = (ended: AbortSignal): Environment => ({
   // Some browsers let only pages have workers.
   spawn: 'Worker' in globalThis ? () => takeWorker(ended) : undefined,
   programs,
-  shell: () => present(shell, () => 'the shell has not been loaded'),
+  shell: () => assertDefined(shell, () => 'the shell has not been loaded'),
   loadCommands,
   memberKind: ETCD_KIND,
   openStorage: (scope) => openStorage(scope, ended),

@@ -4,8 +4,8 @@
  */
 
 import { expose } from 'comlink';
-import { createConductor } from '#runtime/conductor.ts';
-import type { Conductor } from '#protocol/conductor.ts';
+import { createController } from '#runtime/conductor.ts';
+import type { SimController } from '#protocol/conductor.ts';
 import type { DecidedAnswer, ReplayedRun } from '#protocol/why/decided.ts';
 import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
 
@@ -13,7 +13,7 @@ import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
 const OFTEN = 80;
 
 /** It is exposed with the conductor: a name that both had would hide one of them. */
-type BesideConductor = { readonly [K in keyof Conductor]?: never } & Readonly<Record<string, unknown>>;
+type ControllerServices = { readonly [K in keyof SimController]?: never } & Readonly<Record<string, unknown>>;
 
 const replayer = {
   findDecision: async (run: ReplayedRun, onProgress: (part: number) => void): Promise<DecidedAnswer> => {
@@ -25,7 +25,7 @@ const replayer = {
       onProgress(done / of);
     });
   },
-} satisfies BesideConductor;
+} satisfies ControllerServices;
 export type Replayer = typeof replayer;
 
 let present: AbortController | undefined;
@@ -36,5 +36,5 @@ onmessage = ({ data: port }: MessageEvent<MessagePort>) => {
   present = new AbortController();
   present.signal.addEventListener('abort', () => port.close());
   // What cannot be loaded is heard of as of a worker that did not start.
-  expose(Object.assign(createConductor(browserEnvironment(present.signal), reportError), replayer), port);
+  expose(Object.assign(createController(browserEnvironment(present.signal), reportError), replayer), port);
 };

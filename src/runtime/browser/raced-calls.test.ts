@@ -1,6 +1,6 @@
 import { expose, wrap } from 'comlink';
 import { afterEach, describe, expect, it } from 'vitest';
-import { racedCalls } from '#runtime/browser/raced-calls.ts';
+import { rejectOnWorkerExit } from '#runtime/browser/raced-calls.ts';
 
 interface Other {
   add(a: number, b: number): Promise<number>;
@@ -36,7 +36,7 @@ function far(ended = new AbortController().signal): { readonly other: Other; rea
     die = (reason) => reject(new Error(reason));
   });
   death.catch(() => undefined);
-  return { other: racedCalls<Other>(wrap<Other>(port1), death, ended), die };
+  return { other: rejectOnWorkerExit<Other>(wrap<Other>(port1), death, ended), die };
 }
 
 describe('calls to another thread', () => {

@@ -11,7 +11,7 @@ type Call = (...args: readonly unknown[]) => Promise<unknown>;
  * @param death rejects, and all that waits with it, when the other thread ends
  * @param ended from then on nothing is answered, refused or called back
  */
-export function racedCalls<T extends object>(remote: Remote<T>, death: Promise<never>, ended: AbortSignal): T {
+export function rejectOnWorkerExit<T extends object>(remote: Remote<T>, death: Promise<never>, ended: AbortSignal): T {
   const calls = remote as unknown as Readonly<Record<string, Call>>; // comlink's proxy takes any name as a call
   // Not Promise.race: `death` would keep every answer for as long as it is pending.
   const waiting = new Set<(error: unknown) => void>();

@@ -25,22 +25,22 @@ function asked() {
     timers.add(run);
     return () => void timers.delete(run);
   });
-  const conductor = new AbortController();
-  const port = pool(conductor.signal);
+  const controller = new AbortController();
+  const port = pool(controller.signal);
   port.onMessage(() => undefined);
   port.onError(() => undefined);
   port.post(ASKED);
   const wait = () => {
     for (const run of timers) run();
   };
-  return { worker, spawn, pool, conductor, port, wait, next: () => pool(new AbortController().signal) };
+  return { worker, spawn, pool, controller, port, wait, next: () => pool(new AbortController().signal) };
 }
 
 describe('a worker that is given back', () => {
   it('forgets its member and serves one other, out of the reach of who had it', () => {
-    const { worker, spawn, conductor, port, wait, next } = asked();
+    const { worker, spawn, controller, port, wait, next } = asked();
     worker.answer(ASKED);
-    conductor.abort();
+    controller.abort();
     next().post(Uint8Array.of(2));
     port.post(Uint8Array.of(3));
     port.terminate();

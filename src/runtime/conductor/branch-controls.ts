@@ -1,6 +1,6 @@
 /** Branches of the run, and its bookmarks. */
 
-import { worldCommandLine } from '#terminal/world-command-line.ts';
+import { simCommandLine } from '#terminal/world-command-line.ts';
 import type { Session } from '#runtime/conductor/session.ts';
 import type { BranchControls } from '#protocol/conductor.ts';
 
@@ -43,7 +43,7 @@ export function branchControls(session: Session): BranchControls {
         await session.moveTo(run, undone.replica, (moved) => {
           left = travel.undone(run, moved, undone).id;
         });
-        session.updates.tell({ type: 'undone', left, line: worldCommandLine(undone.last.command) ?? '' });
+        session.updates.tell({ type: 'undone', left, line: simCommandLine(undone.last.command) ?? '' });
       }),
     bookmark: (at, name) => change(() => travel.branches.bookmark(at, name)),
     renameBookmark: (id, name) => change(() => travel.branches.changeBookmark(id, name)),

@@ -20,7 +20,7 @@ async function withLeader(): Promise<Page> {
 describe('the conductor', () => {
   it('answers after the first picture what was asked before it, in order', async () => {
     const page = new Page(new FakeStorage());
-    const asked = [page.conductor.execute('main', 'echo one'), page.conductor.execute('main', 'echo two')];
+    const asked = [page.controller.execute('main', 'echo one'), page.controller.execute('main', 'echo two')];
     await page.boot();
     await Promise.all(asked);
     await page.until(() => page.output().includes('two'), SECOND);
@@ -31,7 +31,7 @@ describe('the conductor', () => {
     const page = await boot();
     expect(await page.until(() => page.leader !== undefined, 8 * SECOND)).toBeLessThan(8 * SECOND);
     const old = page.leader ?? '';
-    await page.conductor.execute('main', 'play kill leader');
+    await page.controller.execute('main', 'play kill leader');
     await page.until(() => page.leader !== undefined && page.leader !== old, 6 * SECOND);
     expect(page.frame.members.find((m) => m.name === old)).toMatchObject({ life: 'dead' });
     expect(page.tape?.some((t) => t.type === 'mark' && t.kind === 'crash' && t.label === old)).toBe(true);
@@ -59,7 +59,7 @@ describe('the conductor', () => {
   it('lets a put into a minority time out within 5 s, with the text of etcd', async () => {
     const page = await withLeader();
     const old = page.leader ?? '';
-    await page.conductor.execute('watching', 'etcdctl watch --prefix a'); // nobody is impatient with it
+    await page.controller.execute('watching', 'etcdctl watch --prefix a'); // nobody is impatient with it
     await page.run(`play isolate ${old}`);
     const took = await page.run(`at ${old}: etcdctl put x 1`, 8 * SECOND);
     expect(took).toBeLessThan(5.5 * SECOND);
@@ -69,14 +69,14 @@ describe('the conductor', () => {
 
   it('stands still while paused and while hidden, and catches nothing up', async () => {
     const page = await withLeader();
-    await page.conductor.pause();
+    await page.controller.pause();
     const { now } = page.frame;
     await page.tab.passUntil(() => false, 2 * SECOND);
     expect(page.frame).toMatchObject({ now, playing: false, rate: 0, until: now });
-    await page.conductor.play();
-    await page.conductor.setVisible(false);
+    await page.controller.play();
+    await page.controller.setVisible(false);
     await page.tab.passUntil(() => false, 2 * SECOND);
-    await page.conductor.setVisible(true);
+    await page.controller.setVisible(true);
     expect(page.frame.now).toBe(now);
     await page.tab.passUntil(() => false, 100_000);
     expect(page.frame.now).toBeLessThan(now + SECOND);
@@ -84,62 +84,62 @@ describe('the conductor', () => {
 
   it('with reduced motion tells four frames a second, and what the visitor does at once', async () => {
     const page = await withLeader();
-    await page.conductor.setPace({ type: 'fixed', rate: 1 });
+    await page.controller.setSpeed({ type: 'fixed', rate: 1 });
     const framesInTwoSeconds = async () => {
       const before = page.frames;
       await page.tab.passUntil(() => false, 2 * SECOND);
       return page.frames - before;
     };
     expect(await framesInTwoSeconds()).toBeGreaterThan(20);
-    await page.conductor.setReducedMotion(true);
+    await page.controller.setReducedMotion(true);
     expect([7, 8, 9]).toContain(await framesInTwoSeconds());
-    await page.conductor.pause();
+    await page.controller.pause();
     expect(page.frame.playing).toBe(false);
   });
 
   it('says that a command needs time while paused, and shows what it began', async () => {
     const page = await withLeader();
-    await page.conductor.pause();
-    await page.conductor.execute('main', 'etcdctl put foo bar');
+    await page.controller.pause();
+    await page.controller.execute('main', 'etcdctl put foo bar');
     expect(page.terminal.at(-1)).toEqual({ type: 'needs-time', terminal: 'main' });
     expect(page.frame.messages.some((m) => m.kind === 'call' && m.from === 'you')).toBe(true);
-    await page.conductor.play();
+    await page.controller.play();
     await page.until(() => page.exits().length === 1, 5 * SECOND);
     expect(page.output()).toBe('OK\n');
   });
 
   it('kills at once while paused', async () => {
     const page = await withLeader();
-    await page.conductor.pause();
-    await page.conductor.execute('main', 'play kill etcd-2');
+    await page.controller.pause();
+    await page.controller.execute('main', 'play kill etcd-2');
     expect(page.exits()).toEqual([0]);
     expect(page.frame.members[1]).toMatchObject({ life: 'dead' });
   });
 
   it('steps to the next event, message and term', async () => {
     const page = await withLeader();
-    await page.conductor.pause();
+    await page.controller.pause();
     const before = page.frame.now;
-    await page.conductor.step('event');
+    await page.controller.step('event');
     expect(page.frame.now).toBeGreaterThan(before);
-    await page.conductor.execute('main', 'etcdctl put foo bar');
+    await page.controller.execute('main', 'etcdctl put foo bar');
     const inFlight = page.frame.messages.length;
-    await page.conductor.step('message');
+    await page.controller.step('message');
     expect(inFlight).toBeGreaterThan(0);
-    await page.conductor.execute('main', 'play kill leader');
+    await page.controller.execute('main', 'play kill leader');
     const term = Math.max(...page.frame.members.map((m) => m.term));
-    await page.conductor.step('term');
+    await page.controller.step('term');
     expect(Math.max(...page.frame.members.map((m) => m.term))).toBe(term + 1);
   });
 
   it('steps from heartbeat to heartbeat in a calm cluster', async () => {
     const page = await withLeader();
     await page.tab.passUntil(() => false, 2 * SECOND);
-    await page.conductor.pause();
+    await page.controller.pause();
     const kinds = new Set<string>();
     for (let n = 0; n < 20; n++) {
       const before = page.frame.now;
-      await page.conductor.step(n % 2 === 0 ? 'event' : 'message');
+      await page.controller.step(n % 2 === 0 ? 'event' : 'message');
       expect(page.frame.now).toBeGreaterThan(before);
       expect(page.frame.now).toBeLessThan(before + 200_000);
       for (const { kind } of page.frame.messages) kinds.add(kind);
@@ -149,14 +149,14 @@ describe('the conductor', () => {
 
   it('ends a watch at Ctrl-C and a wait too', async () => {
     const page = await withLeader();
-    await page.conductor.execute('main', 'etcdctl watch foo');
+    await page.controller.execute('main', 'etcdctl watch foo');
     await page.tab.passUntil(() => false, SECOND);
-    await page.conductor.execute('form', 'etcdctl put foo bar');
+    await page.controller.execute('form', 'etcdctl put foo bar');
     await page.until(() => page.output().includes('PUT\nfoo\nbar\n'), 5 * SECOND);
-    await page.conductor.interrupt('main');
+    await page.controller.interrupt('main');
     await page.until(() => page.exits().length === 1, SECOND);
-    await page.conductor.execute('main', 'play run 1h');
-    await page.conductor.interrupt('main');
+    await page.controller.execute('main', 'play run 1h');
+    await page.controller.interrupt('main');
     expect(page.exits()).toHaveLength(2);
     expect(page.exits()[1]).toBe(130);
   });
@@ -172,31 +172,31 @@ describe('the conductor', () => {
 
   it('begins a new cluster when asked, by a line or by the page', async () => {
     const page = await withLeader();
-    await page.conductor.execute('main', 'play new --nodes 5 --seed 3');
+    await page.controller.execute('main', 'play new --nodes 5 --seed 3');
     await page.until(() => page.frame.run.nodes === 5, SECOND);
     expect(page.frame.run).toMatchObject({ seed: 3, generation: 2 });
-    await page.conductor.newRun({ nodes: 1, seed: 4 });
+    await page.controller.newRun({ nodes: 1, seed: 4 });
     expect(page.frame.members.map((m) => m.name)).toEqual(['default']);
     await page.until(() => page.leader === 'default', 8 * SECOND);
   });
 
   it('shows how each property stands, red where a rule is broken on purpose, and again from a link to that run', async () => {
     const page = await boot();
-    await page.conductor.execute('main', 'play new --nodes 3 --seed 6 --break forget-vote-on-restart');
+    await page.controller.execute('main', 'play new --nodes 3 --seed 6 --break forget-vote-on-restart');
     const standing = (shown: Page, property: string) => shown.frame.safety.find((one) => one.property === property);
     await page.until(() => standing(page, 'election-safety')?.state === 'holds', 10 * SECOND);
     expect(page.frame.safe).toBe(true);
     expect(standing(page, 'watch-ordered')?.state).toBe('unchecked');
-    const { fragment } = await page.conductor.share();
+    const { fragment } = await page.controller.share();
     const again = await new Page(new FakeStorage()).boot(fragment);
-    expect((await again.conductor.share()).fragment?.split('&')[0]).toBe(fragment?.split('&')[0]);
+    expect((await again.controller.share()).fragment?.split('&')[0]).toBe(fragment?.split('&')[0]);
   });
 
   it('tells what clients asked, as intervals with their outcome', async () => {
     const page = await withLeader();
     await page.run('etcdctl put foo bar');
     await page.run('etcdctl get foo --consistency=s');
-    const { operations } = await page.conductor.operations({ from: 0, to: Infinity });
+    const { operations } = await page.controller.operations({ from: 0, to: Infinity });
     expect(operations).toEqual([
       expect.objectContaining({ kind: 'put', key: 'foo', value: 'bar', outcome: 'ok', revision: 2, serializable: false, member: 'etcd-1' }),
       expect.objectContaining({ kind: 'get', key: 'foo', value: 'bar', outcome: 'ok', revision: 2, serializable: true }),
@@ -207,11 +207,11 @@ describe('the conductor', () => {
   it('tells what clients had asked at an instant of the past, from before its checkpoint too, and no answer that came later', async () => {
     const page = await withLeader();
     await page.run('etcdctl put early 1; sleep 8; etcdctl put late 1');
-    const [, late] = (await page.conductor.operations({ from: 0, to: Infinity })).operations;
+    const [, late] = (await page.controller.operations({ from: 0, to: Infinity })).operations;
     const at = (late?.invokedAt ?? 0) + 1;
-    await page.conductor.seek(at);
+    await page.controller.seek(at);
     await page.until(() => page.frame.looking && page.frame.now === at, SECOND);
-    const { operations } = await page.conductor.operations({ from: 0, to: at });
+    const { operations } = await page.controller.operations({ from: 0, to: at });
     expect(operations.map(({ key, outcome }) => [key, outcome])).toEqual([
       ['early', 'ok'],
       ['late', 'open'],
@@ -229,7 +229,7 @@ describe('the conductor', () => {
     expect(page.exits().at(-1)).toBe(1);
     expect(page.output()).toContain('play: wrong.play:1: @1s play kill nobody');
     expect(page.frame.run).toEqual(before);
-    await page.conductor.execute('main', 'play load run.play');
+    await page.controller.execute('main', 'play load run.play');
     await page.until(() => page.frame.now < 100_000, 2 * SECOND);
     expect(page.frame.run.seed).toBe(before.seed);
     await page.until(() => page.leader !== undefined, 8 * SECOND);
@@ -249,8 +249,8 @@ describe('the conductor', () => {
 
   it('ends the lines of a cluster that is replaced', async () => {
     const page = await withLeader();
-    await page.conductor.execute('main', 'etcdctl watch foo');
-    await page.conductor.newRun({});
+    await page.controller.execute('main', 'etcdctl watch foo');
+    await page.controller.newRun({});
     expect(page.exits()).toEqual([130]);
   });
 
@@ -258,12 +258,12 @@ describe('the conductor', () => {
     const page = await new Page(new FakeStorage(), { readingMicros: type === 'fastest' ? 150 : 0 }).boot();
     await page.until(() => page.leader !== undefined, 8 * SECOND);
     expect(page.tab.workers).toHaveLength(3);
-    await page.conductor.setPace(type === 'fixed' ? { type, rate: 1 } : { type });
+    await page.controller.setSpeed(type === 'fixed' ? { type, rate: 1 } : { type });
     for (let i = 1; i <= 4; i++) {
       for (const worker of page.tab.workers) worker.fail('RangeError: out of memory');
       await page.run(`etcdctl put k${i} v; play run 300ms`, 20 * SECOND);
     }
-    await page.conductor.pause();
+    await page.controller.pause();
     expect(page.output()).toBe('OK\n'.repeat(4));
     expect(page.frame.members.every(({ life, revision }) => life === 'up' && revision === 5)).toBe(true);
     expect(page.notices).toEqual([]);
@@ -317,22 +317,22 @@ describe('after a reload', () => {
 
   it('time that was stopped stays stopped, time that ran goes on', async () => {
     const page = await withLeader();
-    await page.conductor.pause();
+    await page.controller.pause();
     const { now } = page.frame;
     const stopped = await page.reload();
     expect(stopped.frame).toMatchObject({ playing: false, now: Math.floor(now) });
-    await stopped.conductor.play();
+    await stopped.controller.play();
     expect((await stopped.reload()).frame.playing).toBe(true);
   });
 
   it('what was put is there, and the terminal of a running watch is too', async () => {
     const page = await withLeader();
     await page.run('etcdctl put foo bar');
-    await page.conductor.execute('main', 'etcdctl watch foo');
+    await page.controller.execute('main', 'etcdctl watch foo');
     await page.tab.passUntil(() => false, 2 * SECOND);
     const again = await page.reload();
     expect(await again.keys('etcd-1', 'f')).toHaveLength(1);
-    await again.conductor.execute('form', 'etcdctl put foo baz');
+    await again.controller.execute('form', 'etcdctl put foo baz');
     await again.until(() => again.output().includes('baz'), 5 * SECOND);
   });
 
@@ -344,7 +344,7 @@ describe('after a reload', () => {
     expect(again.notices).toEqual([expect.objectContaining({ type: 'stored-run-broken' })]);
     const third = await again.reload();
     expect(third.notices).toEqual([expect.objectContaining({ type: 'stored-run-broken' })]);
-    await third.conductor.startOver();
+    await third.controller.startOver();
     const fourth = await third.reload();
     expect(fourth.notices.some((n) => n.type === 'stored-run-broken')).toBe(false);
   });
@@ -361,16 +361,16 @@ describe('links and storage', () => {
   it('a link opens its run and leaves the stored one alone', async () => {
     const page = await withLeader();
     await page.run('etcdctl put foo bar');
-    await page.conductor.pause();
+    await page.controller.pause();
     page.tab.close();
     const visitor = await new Page(page.storage).boot(`#${runToFragment(newRunSpec(99, { ...defaultRunOptions(), nodes: 5 }))}`);
     expect(visitor.frame.run).toMatchObject({ nodes: 5, seed: 99, storage: 'memory' });
-    await visitor.conductor.newRun({ nodes: 1 });
+    await visitor.controller.newRun({ nodes: 1 });
     expect(visitor.frame.run.storage).toBe('memory');
     visitor.tab.close();
     const again = await new Page(page.storage).boot();
     expect(await again.keys('etcd-1')).toHaveLength(1);
-    const { fragment } = await again.conductor.share();
+    const { fragment } = await again.controller.share();
     expect(fragment).toMatch(/^run=[\w-]+&head=\d+\.[0-9a-f]{64}$/);
   });
 
@@ -406,7 +406,7 @@ describe('links and storage', () => {
     const page = new Page(new FakeStorage());
     Object.assign(page.tab.environment, { openStorage: () => Promise.reject(new Error('no way')) });
     await expect(page.boot()).rejects.toThrow('no way');
-    await page.conductor.newRun({});
+    await page.controller.newRun({});
     await page.until(() => page.leader !== undefined, 8 * SECOND);
   });
 
@@ -425,7 +425,7 @@ describe('links and storage', () => {
   it('deleting what is stored leaves nothing of the old cluster', async () => {
     const page = await withLeader();
     await page.run('etcdctl put foo bar');
-    await page.conductor.deleteStored();
+    await page.controller.deleteStored();
     expect(page.frame.members.every((m) => m.revision <= 1)).toBe(true);
     const again = await page.reload();
     await again.until(() => again.leader !== undefined, 8 * SECOND);
@@ -436,7 +436,7 @@ describe('links and storage', () => {
 describe('a member that joins the cluster', () => {
   it('is on the page, goes when it is removed, and is there again after a reload', async () => {
     const page = await new Page(new FakeStorage()).boot();
-    await page.conductor.setPace({ type: 'fixed', rate: 1 });
+    await page.controller.setSpeed({ type: 'fixed', rate: 1 });
     await page.run('play run 8s', 60 * SECOND);
     await page.run('etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680', 60 * SECOND);
     expect(page.frame.members).toHaveLength(3);
@@ -448,7 +448,7 @@ describe('a member that joins the cluster', () => {
     const again = await page.reload();
     expect(again.notices).toMatchObject([{ type: 'restored' }]);
     expect(again.frame.members[3]).toMatchObject({ name: 'etcd-4', id, life: 'up' });
-    await again.conductor.setPace({ type: 'fixed', rate: 1 });
+    await again.controller.setSpeed({ type: 'fixed', rate: 1 });
     await again.run('play run 6s', 60 * SECOND);
     await again.run(`etcdctl member remove ${id}`, 60 * SECOND);
     await again.run('play until "dead etcd-4" --within 5s', 60 * SECOND);

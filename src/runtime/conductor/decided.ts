@@ -1,11 +1,11 @@
 /** "When was it decided?" for the page: the run that a question needs, and the answer, which another thread finds. */
 
 import { decideAll, REPLAYS, type Progress } from '#analysis/decision-point/decide.ts';
-import { worldCommandLine } from '#terminal/world-command-line.ts';
+import { simCommandLine } from '#terminal/world-command-line.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import type { Past } from '#runtime/past/past.ts';
+import type { CheckpointCache } from '#runtime/past/past.ts';
 import { isTrace } from '#runtime/why/event-index.ts';
-import { nameOf, type Inquiry } from '#runtime/why/inquiry.ts';
+import { nameOf, type ExplainContext } from '#runtime/why/inquiry.ts';
 import { decodeCheckpoint, encodeCheckpoint } from '#sim/world/checkpoint.ts';
 import { decodeRunSpec, encodeRunSpec } from '#sim/run/spec.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -22,25 +22,25 @@ const SHORT = 40_000_000;
 export function replayedRun(
   asked: AskedOutcome,
   at: number,
-  { q, run, past, head }: { readonly q: Inquiry; readonly run: LiveRun; readonly past: Past; readonly head: number },
+  { q, run, past, head }: { readonly q: ExplainContext; readonly run: LiveRun; readonly past: CheckpointCache; readonly head: number },
 ): ReplayedRun | undefined {
   const outcome = asked.type === 'request' ? requestOutcome(q, asked.id) : asked;
   if (outcome === undefined) return undefined;
   const base = past.floor === 0 && at <= SHORT ? undefined : past.nearest(Math.max(past.floor, at - REACH));
   return {
     outcome,
-    spec: encodeRunSpec(run.world.spec()),
+    spec: encodeRunSpec(run.sim.spec()),
     base: base && encodeCheckpoint(base.checkpoint),
     until: head,
   };
 }
 
 /** A program that ended is judged as a whole: it may have asked again. */
-function requestOutcome(q: Inquiry, id: number): ReplayedOutcome | undefined {
+function requestOutcome(q: ExplainContext, id: number): ReplayedOutcome | undefined {
   const opened = q.index.get(id);
   if (opened === undefined || !isTrace(opened, ['call-opened'])) return undefined;
   const { process, call } = opened.trace;
-  const end = q.run.world.core.exits.get(process);
+  const end = q.run.sim.core.exits.get(process);
   return end !== undefined && end.code !== 0 ? { type: 'failed', process } : { type: 'refused', client: nameOf(q, opened.actor), call };
 }
 
@@ -55,7 +55,7 @@ export function answerDecided({ outcome, spec, base, until }: ReplayedRun, told:
     ...answer,
     steps: answer.steps.map(({ interventions, ...step }) => ({
       ...step,
-      commands: interventions.map(({ command }) => worldCommandLine(command) ?? ''),
+      commands: interventions.map(({ command }) => simCommandLine(command) ?? ''),
     })),
   };
 }

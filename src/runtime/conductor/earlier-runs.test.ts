@@ -12,7 +12,7 @@ async function withKey(storage = new FakeStorage()): Promise<Page> {
   const page = await new Page(storage).boot();
   await page.until(() => page.leader !== undefined, 8 * SECOND);
   await page.run('etcdctl put mine 1');
-  await page.conductor.pause();
+  await page.controller.pause();
   return page;
 }
 
@@ -20,20 +20,20 @@ const mine = async (page: Page): Promise<readonly string[]> => (await page.keys(
 
 describe('what takes the place of the cluster', () => {
   it.each([
-    ['a new cluster', (page: Page) => page.conductor.newRun({ nodes: 5, seed: 11 })],
-    ['play new', (page: Page) => page.conductor.execute('main', 'play new --nodes 1 --seed 12')],
+    ['a new cluster', (page: Page) => page.controller.newRun({ nodes: 5, seed: 11 })],
+    ['play new', (page: Page) => page.controller.execute('main', 'play new --nodes 1 --seed 12')],
     [
       'play load',
-      (page: Page) => page.conductor.execute('main', "printf 'play new --nodes 1 --seed 4\\nplay run 3s' > /tmp/a; play load /tmp/a"),
+      (page: Page) => page.controller.execute('main', "printf 'play new --nodes 1 --seed 4\\nplay run 3s' > /tmp/a; play load /tmp/a"),
     ],
-    ['a scenario', async (page: Page) => void (await page.conductor.openRun(SCENARIO_LINKS['two-leaders'] ?? ''))],
+    ['a scenario', async (page: Page) => void (await page.controller.openRun(SCENARIO_LINKS['two-leaders'] ?? ''))],
   ])('is undone like a command: %s', async (_name, replace) => {
     const page = await withKey();
     const { now, run, members } = page.frame;
     await replace(page);
     await page.until(() => page.frame.run.seed !== run.seed, 5 * SECOND);
     expect(page.notices.at(-1)).toMatchObject({ type: 'replaced', back: false });
-    await page.conductor.undo();
+    await page.controller.undo();
     expect(page.frame).toMatchObject({ playing: false, run: { seed: run.seed } });
     expect(page.frame.now).toBe(Math.floor(now));
     expect(page.frame.members.map(({ name, term, life }) => [name, term, life])).toEqual(
@@ -41,7 +41,7 @@ describe('what takes the place of the cluster', () => {
     );
     expect(await mine(page)).toEqual(['mine']);
     // It is the same run: it goes on, and its commands alone lead to it.
-    await page.conductor.play();
+    await page.controller.play();
     await page.run('etcdctl put more 2');
     expect(page.notices.some(({ type }) => type === 'branched')).toBe(false);
     expect(await mine(page)).toEqual(['mine', 'more']);
@@ -51,33 +51,33 @@ describe('what takes the place of the cluster', () => {
   it('is undone after the commands that were given in it', async () => {
     const page = await withKey();
     const { seed } = page.frame.run;
-    await page.conductor.newRun({ seed: 13 });
+    await page.controller.newRun({ seed: 13 });
     await page.until(() => page.leader !== undefined, 8 * SECOND);
     await page.run('etcdctl put other 1');
-    await page.conductor.undo();
+    await page.controller.undo();
     expect(page.notices.at(-1)).toMatchObject({ type: 'undone', line: 'etcdctl put other 1' });
     expect(page.frame.run.seed).not.toBe(seed);
-    await page.conductor.undo();
+    await page.controller.undo();
     expect(page.frame.run.seed).toBe(seed);
   });
 
   it('can be gone back to in turn, and comes back after a reload where it lay in the storage', async () => {
     const page = await withKey();
     const { seed } = page.frame.run;
-    await page.conductor.newRun({ seed: 13 });
+    await page.controller.newRun({ seed: 13 });
     await page.until(() => page.leader !== undefined, 8 * SECOND);
     await page.run('etcdctl put other 1');
-    await page.conductor.pause();
-    await page.conductor.newRun({ seed: 14 });
-    await page.conductor.undo();
+    await page.controller.pause();
+    await page.controller.newRun({ seed: 14 });
+    await page.controller.undo();
     expect(await mine(page)).toEqual(['other']);
     const notice = page.notices.at(-1);
     if (notice?.type !== 'replaced') throw new Error('no way back was told');
-    await page.conductor.bringBack(notice.left);
+    await page.controller.bringBack(notice.left);
     expect(page.frame.run.seed).toBe(14);
-    await page.conductor.undo();
-    await page.conductor.undo(); // the put
-    await page.conductor.undo(); // the cluster itself
+    await page.controller.undo();
+    await page.controller.undo(); // the put
+    await page.controller.undo(); // the cluster itself
     expect(page.frame.run.seed).toBe(seed);
     const again = await page.reload();
     expect(again.notices.map(({ type }) => type)).toEqual(['restored']);

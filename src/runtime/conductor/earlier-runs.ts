@@ -5,7 +5,7 @@
  */
 
 import { equalBytes } from '#base/bytes.ts';
-import { encodePlain, type Plain } from '#base/plain.ts';
+import { encodePlain, type Serializable } from '#base/plain.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
 import type { TimeTravel } from '#runtime/past/time-travel.ts';
@@ -39,7 +39,7 @@ interface Earlier {
 const FIRST: Place = { id: 0, given: [], instead: undefined };
 
 const isSame = (a: TimedCommand | undefined, b: TimedCommand | undefined): boolean =>
-  a !== undefined && b !== undefined && equalBytes(encodePlain(a as unknown as Plain), encodePlain(b as unknown as Plain)); // commands are plain data without an index signature
+  a !== undefined && b !== undefined && equalBytes(encodePlain(a as unknown as Serializable), encodePlain(b as unknown as Serializable)); // commands are plain data without an index signature
 
 /** Mutable; owned by the session. */
 export class EarlierRuns {
@@ -73,7 +73,7 @@ export class EarlierRuns {
 
   /** Whether somebody has done something to a run that is still done. */
   isTouched(run: LiveRun): boolean {
-    const { commands } = run.world.spec();
+    const { commands } = run.sim.spec();
     const last = commands.findLastIndex((command) => command.at <= run.playhead);
     return last >= 0 && !isSame(commands[last], this.#place.given[last]);
   }
@@ -105,10 +105,10 @@ export async function storedNow(run: LiveRun, travel: TimeTravel, origin: Stored
   const head = travel.whole.recordedHead < 0 ? Math.max(0, played) : travel.whole.recordedHead;
   const state = travel.save(run);
   const branches = state.branches.map((branch) => (branch.id === state.current ? { ...branch, head } : branch));
-  const spec = run.world.spec();
+  const spec = run.sim.spec();
   return {
     spec,
-    present: { now: Math.max(run.world.now, played), played, paused: true },
+    present: { now: Math.max(run.sim.now, played), played, paused: true },
     checkpoint,
     newest: checkpoint,
     origin,

@@ -2,12 +2,12 @@
 
 import type { Session } from '#runtime/conductor/session.ts';
 import type { Answers } from '#runtime/why/explain.ts';
-import { inquiryOf, type Inquiry } from '#runtime/why/inquiry.ts';
+import { inquiryOf, type ExplainContext } from '#runtime/why/inquiry.ts';
 import type { Explainer } from '#protocol/why/explainer.ts';
 
 export function explainer(session: Session): Explainer {
   /** @param otherwise the answer while there is no run */
-  const inquire = async <T>(otherwise: T, ask: (answers: Answers, q: Inquiry) => T | Promise<T>): Promise<T> => {
+  const inquire = async <T>(otherwise: T, ask: (answers: Answers, q: ExplainContext) => T | Promise<T>): Promise<T> => {
     const { answers } = await import('#runtime/why/explain.ts');
     return session.ask(() => {
       const { run, travel } = session;

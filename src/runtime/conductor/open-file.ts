@@ -4,26 +4,26 @@
  */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
-import { whatIs } from '#base/files/kind.ts';
-import type { GivenRun } from '#runtime/share/give-run.ts';
+import { detectFileType } from '#base/files/kind.ts';
+import type { RunExport } from '#runtime/share/give-run.ts';
 import { readGivenRun } from '#runtime/share/link.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
-import type { Unopened } from '#protocol/shared-run.ts';
+import type { OpenFileError } from '#protocol/shared-run.ts';
 
 export type ReadFile =
-  | { readonly type: 'run'; readonly run: GivenRun }
+  | { readonly type: 'run'; readonly run: RunExport }
   | { readonly type: 'lesson'; readonly text: string }
   /** `printed`: what the terminal of a scenario showed. `end`: when its last line was done, virtual µs. */
   | { readonly type: 'script'; readonly spec: RunSpec; readonly printed: string; readonly end: number }
-  | { readonly type: 'error'; readonly reason: Unopened };
+  | { readonly type: 'error'; readonly reason: OpenFileError };
 
-const failed = (reason: Unopened): ReadFile => ({ type: 'error', reason });
+const failed = (reason: OpenFileError): ReadFile => ({ type: 'error', reason });
 
 /** @param name for messages */
 export function readGivenFile(name: string, file: Bytes, programs: ProgramRegistry): ReadFile {
-  const given = whatIs(file);
+  const given = detectFileType(file);
   switch (given.type) {
     case 'problem':
     case 'other':

@@ -2,7 +2,7 @@
 
 import type { Environment } from '#runtime/workers/environment.ts';
 import { LiveRun, type LiveRunSetup } from '#runtime/run/live-run.ts';
-import { Members } from '#runtime/workers/members.ts';
+import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import { replayOlder, replayStored, viewOf } from '#runtime/run/reopen.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import { playedBy, type StoredRun, type TakeOver } from '#runtime/run/stored-run.ts';
@@ -17,13 +17,19 @@ export type OpenSetup = { readonly environment: Environment } & Omit<
 >;
 
 function liveRun({ environment, ...callbacks }: OpenSetup, own: Pick<LiveRunSetup, 'spec' | 'store' | 'resumed'>): LiveRun {
-  return new LiveRun({ ...callbacks, ...own, programs: environment.programs, shell: environment.shell, host: new Members(environment) });
+  return new LiveRun({
+    ...callbacks,
+    ...own,
+    programs: environment.programs,
+    shell: environment.shell,
+    host: new WorkerMemberHost(environment),
+  });
 }
 
 /** The members of a run become those of a checkpoint. */
 async function restoreMembers(run: LiveRun, members: Checkpoint['members']): Promise<void> {
   for (const member of members) {
-    const how = restoreInfo(run.world, member.actor);
+    const how = restoreInfo(run.sim, member.actor);
     if (how !== undefined) await run.host.restore(member, how);
   }
 }
@@ -70,7 +76,7 @@ export async function reopenRun(setup: OpenSetup, stored: StoredRun, store: RunS
 export async function moveTo(setup: OpenSetup, from: LiveRun, replica: LiveRun, store: RunStore | undefined): Promise<LiveRun> {
   const { checkpoint, view } = await replica.checkpoint();
   const resumed = { world: checkpoint.world, played: replica.played, now: replica.playhead, paused: true, trace: [], ...viewOf(view) };
-  const run = liveRun(setup, { spec: replica.world.spec(), store, resumed });
+  const run = liveRun(setup, { spec: replica.sim.spec(), store, resumed });
   await restoreMembers(run, checkpoint.members);
   await from.host.dispose();
   return run;

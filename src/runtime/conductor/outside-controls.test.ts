@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
-import { outsideLine } from '#sim/outside/input.ts';
+import { externalLine } from '#sim/outside/input.ts';
 import { readFromTab, textToTab, type FromTab } from '#sim/outside/wire.ts';
 import { copiedKeys } from '#sim/scenario/copied-keys.ts';
 
@@ -14,14 +14,14 @@ const PORT = 12_379;
 async function served() {
   const page = await new Page(new FakeStorage()).boot();
   const told: FromTab[] = [];
-  await page.conductor.serveOutside((text) => void told.push(...(readFromTab(text) ?? [])), PORT);
+  await page.controller.serveExternal((text) => void told.push(...(readFromTab(text) ?? [])), PORT);
   let connections = 0;
   /** On a connection of its own. @returns what has been answered so far */
   const post = async (target: string, body: string): Promise<() => string> => {
     const connection = ++connections;
-    const line = outsideLine({ do: 'http', call: 1, method: 'POST', target, headers: [], body: utf8(body) });
+    const line = externalLine({ do: 'http', call: 1, method: 'POST', target, headers: [], body: utf8(body) });
     const about = { endpoint: '127.0.0.1:2379', agent: 'tool/1', address: '127.0.0.1:50000' };
-    await page.conductor.hearOutside(
+    await page.controller.receiveExternal(
       textToTab([
         { do: 'connect', connection, ...about },
         { do: 'say', connection, line },
@@ -39,7 +39,7 @@ it('a copy has the wanted ports, and all its keys for the first client', async (
   const { page, told, post } = await served();
   const keys = Array.from({ length: 250 }, (_, i) => ({ key: utf8(`k${i}`), value: utf8('v') }));
   const { text } = copiedKeys({ keys, bytesMax: Infinity, voters: 1, version: '' });
-  expect(await page.conductor.openCopy(text)).toBeUndefined();
+  expect(await page.controller.openCopy(text)).toBeUndefined();
   await page.until(() => told.length > 0, SECOND);
   expect(told).toMatchObject([{ places: [{ port: PORT }] }]);
   const answer = await post('/v3/kv/range', '{"key":"AA==","range_end":"AA==","count_only":true}');
@@ -53,15 +53,15 @@ it('a restored run that has other client ports is kept, and served on the reques
   await earlier.run('play new --nodes 2 --seed 9 --client-port 22379');
   await earlier.until(() => earlier.leader !== undefined, 60 * SECOND);
   const page = await earlier.reload();
-  const { file } = await page.conductor.share();
+  const { file } = await page.controller.share();
   const told: FromTab[] = [];
-  await page.conductor.serveOutside((text) => void told.push(...(readFromTab(text) ?? [])), PORT);
+  await page.controller.serveExternal((text) => void told.push(...(readFromTab(text) ?? [])), PORT);
   await page.until(() => told.length > 0, SECOND);
   expect(told[0]).toMatchObject({
     places: [{ port: PORT }, { port: PORT + 100 }],
     addresses: expect.arrayContaining([{ url: 'http://127.0.0.1:22479', port: PORT + 100 }]) as unknown,
   });
-  expect(JSON.parse((await page.conductor.share()).file).options).toEqual(JSON.parse(file).options);
+  expect(JSON.parse((await page.controller.share()).file).options).toEqual(JSON.parse(file).options);
   expect(page.leader).toBeDefined();
 });
 
@@ -76,15 +76,15 @@ async function watching() {
 
 it('going back in time ends streams, and who dials again is served in the present', async () => {
   const { page, told, post, watched } = await watching();
-  await page.conductor.pause();
+  await page.controller.pause();
   const { now } = page.frame;
-  await page.conductor.seek(now / 2);
+  await page.controller.seek(now / 2);
   const ended = () => told.filter(({ tell }) => tell === 'ended');
   await page.until(() => ended().length > 0, SECOND);
   const answer = await post('/v3/kv/put', '{"key":"YQ=="}');
   await page.until(() => page.notices.some(({ type }) => type === 'clients-wait'), SECOND);
-  await page.conductor.seek(now);
-  await page.conductor.play();
+  await page.controller.seek(now);
+  await page.controller.play();
   await page.until(() => answer().includes('"revision":"2"'), SECOND);
   expect(ended()).toEqual([{ tell: 'ended', connection: 1 }]);
   expect(watched()).not.toContain('events');
@@ -92,7 +92,7 @@ it('going back in time ends streams, and who dials again is served in the presen
 
 it('a call is answered when its answer is due, and the page is drawn no more often for that', async () => {
   const { page, told, post } = await served();
-  await page.conductor.execute('main', 'play new --latency 1ms --disk-latency 1ms');
+  await page.controller.execute('main', 'play new --latency 1ms --disk-latency 1ms');
   await page.until(() => told.length > 0, SECOND);
   const first = await post('/v3/kv/put', '{"key":"YQ=="}');
   await page.until(() => first() !== '', 10 * SECOND);
@@ -114,10 +114,10 @@ it('what clients did plays again from the middle of a call, and those that are g
   await page.tab.passExactly(SECOND);
   const answer = await post('/v3/kv/put', '{"key":"YQ=="}');
   await page.until(() => answer() !== '', SECOND);
-  await page.conductor.pause();
+  await page.controller.pause();
   const { now } = page.frame;
-  await page.conductor.seek(middle);
-  await page.conductor.play();
+  await page.controller.seek(middle);
+  await page.controller.play();
   await page.until(() => page.frame.now > now && page.frame.clients.every(({ activity }) => activity === undefined), 10 * SECOND);
   expect(await page.keys('etcd-1')).toHaveLength(1);
   expect(page.notices.map(({ type }) => type)).not.toContain('branched');

@@ -7,30 +7,30 @@ import type { Session } from '#runtime/conductor/session.ts';
 import { SLICE_MILLIS } from '#runtime/pace/playback.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { DEFAULT_HOST_PORT } from '#base/text/host-ports.ts';
-import { OutsideClients, type OutsideLine } from '#sim/outside/clients.ts';
-import { readOutsideInput } from '#sim/outside/input.ts';
+import { ExternalClients, type ExternalLine } from '#sim/outside/clients.ts';
+import { readExternalInput } from '#sim/outside/input.ts';
 import { addressesOf, placesOf } from '#sim/outside/places.ts';
-import { OUTSIDE_PROGRAM } from '#sim/outside/program.ts';
+import { EXTERNAL_PROGRAM } from '#sim/outside/program.ts';
 import { readToTab, textFromTab, type FromTab, type ToTab } from '#sim/outside/wire.ts';
-import type { World } from '#sim/world/world.ts';
-import type { OutsideControls } from '#protocol/conductor.ts';
+import type { Simulator } from '#sim/world/world.ts';
+import type { ExternalControls } from '#protocol/conductor.ts';
 
 /** Wall ms between two looks at the members. */
 const LOOK_MILLIS = 50;
 /** Wall µs after the last connection until time passes as the visitor had it. */
-const PACE_REST_MICROS = 5_000_000;
+const SPEED_REST_MICROS = 5_000_000;
 /** Wall µs after a client has said something in which instants are played when due, between the page's slices. */
 const PROMPT_MICROS = 100_000;
 
-export function outsideControls(session: Session): OutsideControls {
+export function externalControls(session: Session): ExternalControls {
   let carried: CarriedClients | undefined;
   return {
-    serveOutside: async (tell, clientPort = DEFAULT_HOST_PORT) => {
+    serveExternal: async (tell, clientPort = DEFAULT_HOST_PORT) => {
       carried?.end();
       carried = new CarriedClients(session, tell, clientPort);
     },
-    hearOutside: async (text) => carried?.hear(text),
-    endOutside: async () => {
+    receiveExternal: async (text) => carried?.hear(text),
+    endExternal: async () => {
       carried?.end();
       carried = undefined;
     },
@@ -42,9 +42,9 @@ class CarriedClients {
   readonly #session: Session;
   readonly #tell: (text: string) => void;
   readonly #clientPort: number;
-  #world: World | undefined;
-  #clients = new OutsideClients();
-  readonly #lines = new Map<number, OutsideLine>();
+  #sim: Simulator | undefined;
+  #clients = new ExternalClients();
+  readonly #lines = new Map<number, ExternalLine>();
   #untold: FromTab[] = [];
   #told = '';
   #isSettling = false;
@@ -94,7 +94,7 @@ class CarriedClients {
       this.#lines.get(connection)?.close();
       this.#lines.delete(connection);
     } else {
-      const input = readOutsideInput(message.line);
+      const input = readExternalInput(message.line);
       if (input !== undefined) this.#lines.get(connection)?.say(input);
     }
   }
@@ -146,7 +146,7 @@ class CarriedClients {
 
   #settle(run: LiveRun): void {
     const session = this.#session;
-    if (run.world !== this.#world) this.#meet(run.world);
+    if (run.sim !== this.#sim) this.#meet(run.sim);
     const isLooking = session.travel.looking !== undefined;
     if (isLooking && !this.#wasLooking) this.#disconnectAll();
     this.#wasLooking = isLooking;
@@ -157,17 +157,17 @@ class CarriedClients {
       if (this.#hasFormerClients) this.#endFormerClients(run);
       if (this.#clients.isWaiting) {
         run.catchUp();
-        this.#clients.submit(run.world);
+        this.#clients.submit(run.sim);
         run.keepCommands();
       }
     } else if (this.#clients.hasAsked && !this.#isWaitTold) {
       this.#isWaitTold = true;
       void session.turn(() => session.updates.tell({ type: 'clients-wait' }));
     }
-    const silent = Array.from(this.#lines).flatMap(([connection, line]) => (line.isSilent(run.world) ? [connection] : []));
-    const requestBytesMax = run.world.options.maxRequestBytes;
-    const places = placesOf(run.world, this.#clientPort);
-    const addresses = addressesOf(run.world, this.#clientPort);
+    const silent = Array.from(this.#lines).flatMap(([connection, line]) => (line.isSilent(run.sim) ? [connection] : []));
+    const requestBytesMax = run.sim.options.maxRequestBytes;
+    const places = placesOf(run.sim, this.#clientPort);
+    const addresses = addressesOf(run.sim, this.#clientPort);
     const members = { tell: 'members', places, addresses, silent, requestBytesMax } as const;
     const text = JSON.stringify(members);
     if (text !== this.#told) this.#say(members);
@@ -184,21 +184,21 @@ class CarriedClients {
   }
 
   /** Another run, or another instant of it. */
-  #meet(world: World): void {
+  #meet(sim: Simulator): void {
     this.#disconnectAll();
-    this.#clients = new OutsideClients();
-    this.#world = world;
-    world.hear(this.#clients.listener);
+    this.#clients = new ExternalClients();
+    this.#sim = sim;
+    sim.hear(this.#clients.listener);
     this.#hasFormerClients = true;
   }
 
   /** Ending them is a command, which would leave what is recorded ahead: that plays first, unless somebody asks. */
-  #endFormerClients({ world, played }: LiveRun): void {
-    const isReplay = played < Math.max(this.#session.travel.whole.recordedHead, world.spec().commands.at(-1)?.at ?? -1);
+  #endFormerClients({ sim, played }: LiveRun): void {
+    const isReplay = played < Math.max(this.#session.travel.whole.recordedHead, sim.spec().commands.at(-1)?.at ?? -1);
     if (isReplay && !this.#clients.hasAsked) return;
     this.#hasFormerClients = false;
-    const processes = Array.from(world.core.clients.values()).flatMap((client) => [...client.processes.values()]);
-    this.#clients.abandon(processes.flatMap(({ name, argv }) => (argv[0] === OUTSIDE_PROGRAM ? [name] : [])));
+    const processes = Array.from(sim.core.clients.values()).flatMap((client) => [...client.processes.values()]);
+    this.#clients.abandon(processes.flatMap(({ name, argv }) => (argv[0] === EXTERNAL_PROGRAM ? [name] : [])));
   }
 
   /**
@@ -211,7 +211,7 @@ class CarriedClients {
     if (this.#lines.size > 0) {
       if (this.#pacedAt !== undefined || playback.pace.type === 'adaptive') this.#pacedAt = now;
       if (playback.pace.type === 'adaptive') playback.pace = { type: 'fixed', rate: 1 };
-    } else if (this.#pacedAt !== undefined && now - this.#pacedAt > PACE_REST_MICROS) {
+    } else if (this.#pacedAt !== undefined && now - this.#pacedAt > SPEED_REST_MICROS) {
       this.#pacedAt = undefined;
       if (playback.pace.type === 'fixed' && playback.pace.rate === 1) playback.pace = { type: 'adaptive' };
     }

@@ -38,7 +38,7 @@ export class PageUpdates {
   #pushing = false;
   #late = false;
   #feedReset = false;
-  #tapeStale = false;
+  #timelineStale = false;
   #branchesStale = false;
   #toldRate = 0;
   #stopped: BreakpointHit | undefined;
@@ -74,12 +74,12 @@ export class PageUpdates {
   /** What is shown is another instant than was told last. */
   showAnew(): void {
     this.#feedReset = true;
-    this.#tapeStale = true;
+    this.#timelineStale = true;
     this.#branchesStale = true;
   }
 
   tapeChanged(): void {
-    this.#tapeStale = true;
+    this.#timelineStale = true;
   }
 
   branchesChanged(): void {
@@ -144,7 +144,7 @@ export class PageUpdates {
     const update: Update = {
       frame: this.#frame(run, shown, time),
       feed: this.#feedReset ? shown.recentFacts : news,
-      tape: this.#tapeStale ? this.#travel.whole.tapeOf(run) : isWhole ? tape : undefined,
+      tape: this.#timelineStale ? this.#travel.whole.tapeOf(run) : isWhole ? tape : undefined,
       terminal: [...this.#ended.splice(0), ...run.terminals.take()],
       notices: this.#notices,
       feedReset: this.#feedReset,
@@ -162,7 +162,7 @@ export class PageUpdates {
     this.#opened = undefined;
     this.#notices = [];
     this.#feedReset = false;
-    this.#tapeStale = false;
+    this.#timelineStale = false;
     this.#branchesStale = false;
     return update;
   }
@@ -172,11 +172,11 @@ export class PageUpdates {
     const rate = running && !looking ? this.#playback.rate : 0;
     this.#toldRate = rate;
     const now = shown.playhead;
-    const until = rate === 0 ? now : Math.min(shown.world.nextInstantAt() ?? now, this.#playback.until ?? Infinity);
+    const until = rate === 0 ? now : Math.min(shown.sim.nextStepAt() ?? now, this.#playback.until ?? Infinity);
     const storage = this.#storage();
     const facts = {
       generation: this.#generation,
-      engine: run.world.spec().engine,
+      engine: run.sim.spec().engine,
       storage: run.isKept ? ('browser' as const) : ('memory' as const),
       secondTab: storage.type === 'second-tab',
     };
@@ -191,6 +191,6 @@ export class PageUpdates {
       looking,
       since: this.#travel.past.floor,
     };
-    return buildFrame(shown.world, facts, time, shown.flights.look(), shown.details, shown.safety.view());
+    return buildFrame(shown.sim, facts, time, shown.flights.look(), shown.details, shown.safety.view());
   }
 }

@@ -10,16 +10,16 @@ import { optionsFromInput } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import type { RunControls } from '#protocol/conductor.ts';
-import type { Unopened } from '#protocol/shared-run.ts';
+import type { OpenFileError } from '#protocol/shared-run.ts';
 
-async function openCopy(session: Session, text: string): Promise<Unopened | undefined> {
+async function openCopy(session: Session, text: string): Promise<OpenFileError | undefined> {
   const loaded = loadScenario('copy.play', text, session.environment.programs);
   if (loaded.type === 'error') return { type: 'script', message: loaded.message };
   // No turn comes between the two: a command before the last put would begin a branch that lacks keys.
   await Promise.all([
     session.replace(() => session.keeper.beginSpec(loaded.spec)),
     session.withRun(async (run) => {
-      while ((run.world.nextInstantAt() ?? Infinity) <= loaded.end && (await run.playInstant())) await session.stops(run);
+      while ((run.sim.nextStepAt() ?? Infinity) <= loaded.end && (await run.runNextStep())) await session.stops(run);
       run.keepPresent();
     }),
   ]);
@@ -42,7 +42,7 @@ export function runControls(session: Session): RunControls {
       session.ask(async () => {
         requireCommandsLead();
         const { run } = session;
-        const spec = run?.world.spec() ?? newRunSpec(1, optionsFromInput({}).options);
+        const spec = run?.sim.spec() ?? newRunSpec(1, optionsFromInput({}).options);
         const head = run && session.travel.whole.given(run);
         const bookmarks = session.travel.branches.bookmarks.filter((each) => each.here).map(({ at, name }) => ({ at, name }));
         // Before its first instant a run has no state yet.
@@ -55,7 +55,7 @@ export function runControls(session: Session): RunControls {
       const run = session.shown;
       if (run === undefined) return '';
       requireCommandsLead();
-      return traceJson(environment, run.world.spec(), Math.floor(run.playhead));
+      return traceJson(environment, run.sim.spec(), Math.floor(run.playhead));
     },
     openFile: async (name, file, terminal, toEnd = false) => {
       const read = readGivenFile(name, file, environment.programs);

@@ -12,7 +12,7 @@ import { moveTo, openNewRun, reopenRun, type OpenSetup } from '#runtime/conducto
 import { givenAsStored } from '#runtime/share/given-state.ts';
 import { RunStore } from '#runtime/run/store.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
-import type { GivenRun } from '#runtime/share/give-run.ts';
+import type { RunExport } from '#runtime/share/give-run.ts';
 import type { GivenRunResult } from '#runtime/share/link.ts';
 import type { TimeTravel } from '#runtime/past/time-travel.ts';
 import { optionsFromInput } from '#sim/run/options.ts';
@@ -25,7 +25,7 @@ export type RunEvents = Pick<OpenSetup, 'onNewRun' | 'onBreak' | 'onRefused' | '
 
 /** A run that somebody gave away is about to begin. */
 export interface GivenEvents {
-  readonly onGiven: (given: GivenRun) => void;
+  readonly onGiven: (given: RunExport) => void;
 }
 
 /** Most visitors come without a link: what reads one is loaded for those who have it. */
@@ -90,7 +90,7 @@ export class RunKeeper {
   }
 
   /** Begins a run that somebody gave away: it lives in memory only. */
-  async openGiven(given: GivenRun): Promise<LiveRun> {
+  async openGiven(given: RunExport): Promise<LiveRun> {
     this.#guarded = true;
     const whole = given.spec.engine === ENGINE_VERSION ? undefined : await this.#openWhole(given);
     if (whole !== undefined) return whole;
@@ -107,7 +107,7 @@ export class RunKeeper {
    * A run of another version of the engine that was given away with its state goes on from that; undefined if it has
    * none that can be used.
    */
-  async #openWhole(given: GivenRun): Promise<LiveRun | undefined> {
+  async #openWhole(given: RunExport): Promise<LiveRun | undefined> {
     const stored = givenAsStored(given);
     const opened = stored && (await reopenRun(this.#setup(), stored, undefined));
     if (stored === undefined || opened?.type !== 'open') return undefined;
@@ -218,7 +218,7 @@ export class RunKeeper {
     const store = this.storeOf(from);
     const run = await moveTo(this.#setup(), from, replica, store);
     settle(run);
-    store?.commands(run.world.spec().commands, true);
+    store?.commands(run.sim.spec().commands, true);
     const kept = { at: run.played, ...(await run.checkpoint()) };
     this.#travel.past.add(kept);
     store?.checkpoint(kept);

@@ -11,12 +11,12 @@ import type { LiveRun } from '#runtime/run/live-run.ts';
 import { PageUpdates } from '#runtime/conductor/page-updates.ts';
 import { Playback, SLICE_MILLIS } from '#runtime/pace/playback.ts';
 import { RunKeeper, type GivenEvents, type RunEvents } from '#runtime/conductor/run-keeper.ts';
-import { runToFile, type GivenRun } from '#runtime/share/give-run.ts';
+import { runToFile, type RunExport } from '#runtime/share/give-run.ts';
 import { TimeTravel } from '#runtime/past/time-travel.ts';
 import { compareGiven } from '#runtime/share/trace-check.ts';
-import { Turns } from '#runtime/pace/turns.ts';
+import { SerialQueue } from '#runtime/pace/turns.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
-import type { Decision } from '#base/decision.ts';
+import type { ManualAction } from '#base/decision.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import type { BootOptions, Update } from '#protocol/conductor.ts';
 
@@ -37,7 +37,7 @@ export interface Decider {
   /** A message waits for a decision, and time with it. */
   readonly isAsked: boolean;
   /** @param event of the message @param chosen undefined: nobody chose in time */
-  answer(event: number, chosen: Decision | undefined): void;
+  answer(event: number, chosen: ManualAction | undefined): void;
   /** The run goes on as another object, from an instant of it. */
   moved(to: LiveRun): void;
   /** The member decides for itself again. */
@@ -53,7 +53,7 @@ export class Session {
   readonly breakpoints = new Breakpoints(() => this.#run);
   readonly updates: PageUpdates;
   readonly earlier = new EarlierRuns();
-  readonly #turns = new Turns();
+  readonly #turns = new SerialQueue();
   readonly #checkpoints: Checkpoints;
   #run: LiveRun | undefined;
   /** Undefined while there is no lesson. */
@@ -63,7 +63,7 @@ export class Session {
   /** The run that a lesson opened last. */
   #ofLesson: LiveRun | undefined;
   /** Of the run that is being opened, if somebody gave it away. */
-  #given: GivenRun | undefined;
+  #given: RunExport | undefined;
   #playing = false;
   #visible = true;
   #failed = false;
@@ -124,7 +124,7 @@ export class Session {
         const run = await this.keeper.open(options);
         await this.#install(run);
         // The first picture shows members that run.
-        if (this.#isRunning && run.played < 0 && (await run.playInstant())) await this.stops(run);
+        if (this.#isRunning && run.played < 0 && (await run.runNextStep())) await this.stops(run);
       });
       await this.environment.yieldToPage?.();
     } finally {
@@ -157,7 +157,7 @@ export class Session {
   }
 
   /** Replays a run that was given away, beside the present one, and tells whether its trace is what it was then. */
-  async #checkGiven(given: GivenRun, run: LiveRun): Promise<void> {
+  async #checkGiven(given: RunExport, run: LiveRun): Promise<void> {
     const notice = await compareGiven(given, (at) => this.travel.learnGiven(run, at));
     await this.turn(() => {
       this.updates.tapeChanged();
@@ -177,7 +177,7 @@ export class Session {
       const ahead = this.#run?.terminals.typedAhead;
       await this.#close();
       const run = await next();
-      this.earlier.began(run.world.spec().commands, left?.id);
+      this.earlier.began(run.sim.spec().commands, left?.id);
       await this.#install(run);
       for (const line of ahead?.lines ?? []) await run.terminals.execute(ahead?.terminal ?? '', line);
       run.keepCommands();
@@ -333,7 +333,7 @@ export class Session {
     const run = this.#run;
     if (run === undefined) return;
     const pending = before.filter((command) => command.at > run.playhead).length;
-    const at = Math.max(run.played, Math.floor(run.world.now));
+    const at = Math.max(run.played, Math.floor(run.sim.now));
     const left = this.travel.branched(before, at);
     this.updates.tell({ type: 'branched', left: left.id, pending, at });
     this.updates.tapeChanged();
@@ -447,7 +447,7 @@ export class Session {
   }
 
   #tellFailure(detail: string, member: string | undefined, trace: string): void {
-    const run = this.#run === undefined ? '' : runToFile({ ...this.#run.world.spec(), engine: ENGINE_VERSION });
+    const run = this.#run === undefined ? '' : runToFile({ ...this.#run.sim.spec(), engine: ENGINE_VERSION });
     const who = member === undefined ? '' : `${member}: `;
     this.updates.tell({ type: 'engine-failed', member, detail, report: `${who}${trace}\n\n${run}` });
   }

@@ -14,7 +14,7 @@ export function terminalControls(session: Session): TerminalControls {
   /** Commands were submitted: stores them and, while time is paused, plays the instants that apply them. */
   const settle = async (run: LiveRun): Promise<void> => {
     for (let n = 0; n < PAUSED_COMMANDS_MAX && run.keepCommands() > 0 && !session.isPlaying; n++) {
-      if (await run.playInstant()) await session.stops(run);
+      if (await run.runNextStep()) await session.stops(run);
     }
   };
 

@@ -42,7 +42,7 @@ export function timeControls(session: Session): TimeControls {
       }),
     seek: (at) => look((run, lookNumber) => travel.look(run, at, lookNumber)),
     stepBack: (size) => look((run, lookNumber) => travel.lookBack(run, size, lookNumber)),
-    setPace: (pace) =>
+    setSpeed: (pace) =>
       session.turn(() => {
         session.playback.pace = pace;
       }),

@@ -34,7 +34,7 @@ export function lessonControls(session: Session): LessonControls {
       return { type: 'ok' };
     },
     answerLesson: (choice) => withGuide((open) => open.choose(choice)),
-    nextBeat: () =>
+    nextStep: () =>
       withGuide(async (open) => {
         if (!(await open.next())) return;
         session.endLesson();

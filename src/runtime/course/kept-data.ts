@@ -14,7 +14,7 @@ const ALL = { type: 'keys', key: utf8('\0'), rangeEnd: utf8('\0'), revision: 0, 
 
 /** What the member holds that knows most. A leader comes first: what it has counts. */
 export async function keysOf(run: LiveRun): Promise<Keys | undefined> {
-  const running = run.world.core.slots.filter(({ life, status }) => life === 'up' && status !== undefined);
+  const running = run.sim.core.slots.filter(({ life, status }) => life === 'up' && status !== undefined);
   const rank = ({ status }: (typeof running)[number]): number => (status?.role === 'leader' ? 1e15 : 0) + (status?.revision ?? 0);
   const [newest] = running.sort((a, b) => rank(b) - rank(a));
   if (newest === undefined) return undefined;

@@ -9,14 +9,14 @@ const textOf = (name: string): string => readFileSync(new URL(`../../../content/
 
 async function open(name: string, beat = 0): Promise<Page> {
   const page = await new Page(new FakeStorage()).boot();
-  expect(await page.conductor.openLesson(name, textOf(name), beat)).toEqual({ type: 'ok' });
+  expect(await page.controller.openLesson(name, textOf(name), beat)).toEqual({ type: 'ok' });
   return page;
 }
 
 const stands = (page: Page) => page.until(() => page.lesson?.phase === 'standing' && !page.frame.playing, 120 * SECOND);
 const next = async (page: Page, phase: string): Promise<void> => {
   const beat = page.lesson?.beat ?? 0;
-  await page.conductor.nextBeat();
+  await page.controller.nextStep();
   await page.until(() => page.lesson?.beat === beat + 1 && page.lesson.phase === phase, 120 * SECOND);
 };
 
@@ -37,19 +37,19 @@ describe('a lesson over the run of the page', () => {
     await next(page, 'asking');
     expect(page.frame.playing).toBe(false);
     expect(page.lesson?.answers.map(({ isTrue }) => isTrue)).toEqual([undefined, undefined, undefined]);
-    await page.conductor.answerLesson('2');
+    await page.controller.answerLesson('2');
     await stands(page);
     expect(page.lesson).toMatchObject({ chosen: '2', right: '3', isAnew: false, idea: { en: expect.any(String) as string } });
     expect(page.lesson?.answers.map(({ isTrue }) => isTrue)).toEqual([false, false, true]);
     expect(page.frame.run.generation).toBe(generation);
     expect(page.leader).toBeDefined();
     await next(page, 'asking');
-    await page.conductor.answerLesson(page.leader ?? '');
+    await page.controller.answerLesson(page.leader ?? '');
     await stands(page);
     expect(page.lesson).toMatchObject({ chosen: page.leader, right: page.leader, idea: undefined });
     await next(page, 'standing');
     expect(await page.isReproducible()).toBe(true);
-    await page.conductor.nextBeat();
+    await page.controller.nextStep();
     await page.until(() => page.lesson === undefined && page.frame.playing, SECOND);
   });
 
@@ -57,7 +57,7 @@ describe('a lesson over the run of the page', () => {
     const page = await open('04-leader-dies', 3);
     expect(page.lesson).toMatchObject({ beat: 3, phase: 'asking' });
     expect(page.frame.members.filter(({ life }) => life === 'up')).toHaveLength(2);
-    await page.conductor.answerLesson('3');
+    await page.controller.answerLesson('3');
     await page.run('play kill all');
     await stands(page);
     expect(page.lesson).toMatchObject({ right: '3', isAnew: true });
@@ -67,7 +67,7 @@ describe('a lesson over the run of the page', () => {
   it('shows a way to the goal', async () => {
     const page = await open('08-one-put', 4);
     expect(page.lesson).toMatchObject({ type: 'do', phase: 'doing' });
-    await page.conductor.showWay();
+    await page.controller.showWay();
     await stands(page);
     expect(await page.keys('etcd-1', 'a')).toMatchObject([{ value: '2' }]);
   });
@@ -84,11 +84,11 @@ keep: data
 etcdctl put done 1
 play run 100ms`;
     const page = await new Page(new FakeStorage()).boot();
-    expect(await page.conductor.openLesson('', text, 0)).toEqual({ type: 'ok' });
+    expect(await page.controller.openLesson('', text, 0)).toEqual({ type: 'ok' });
     await page.run('play kill all; play wipe all; play restart all; play until leader; etcdctl put done yes');
     await page.until(() => (page.lesson?.lost.length ?? 0) > 0, 60 * SECOND);
     expect(page.lesson).toMatchObject({ phase: 'doing', lost: ['a'], ways: undefined });
-    expect(await page.conductor.openLesson('', text, 0)).toEqual({ type: 'ok' });
+    expect(await page.controller.openLesson('', text, 0)).toEqual({ type: 'ok' });
     await page.run('etcdctl put x 1; etcdctl put done 1');
     await stands(page);
     expect(page.lesson).toMatchObject({
@@ -100,16 +100,16 @@ play run 100ms`;
   it('leaves the cluster to the learner, and the cluster alone that is there when it cannot be opened', async () => {
     const page = await open('08-one-put');
     await stands(page);
-    await page.conductor.leaveLesson();
+    await page.controller.leaveLesson();
     await page.until(() => page.lesson === undefined && page.frame.playing, SECOND);
     const { generation } = page.frame.run;
-    expect(await page.conductor.openLesson('', 'lesson: One\nplay new\nsee: Look\nplay kil leader', 0)).toMatchObject({
+    expect(await page.controller.openLesson('', 'lesson: One\nplay new\nsee: Look\nplay kil leader', 0)).toMatchObject({
       type: 'error',
       line: 4,
     });
     await page.run('play run 100ms');
     expect([page.frame.run.generation, page.lesson]).toEqual([generation, undefined]);
-    await page.conductor.newRun({});
+    await page.controller.newRun({});
     expect(page.lesson).toBeUndefined();
   });
 });

@@ -4,7 +4,7 @@
  * still holds, else the lesson goes on in a cluster of its own.
  */
 
-import { worldCommandLine } from '#terminal/world-command-line.ts';
+import { simCommandLine } from '#terminal/world-command-line.ts';
 import type { Guide, Session } from '#runtime/conductor/session.ts';
 import { Takeover } from '#runtime/deciding/takeover.ts';
 import { keysOf, lostKeys, type Keys } from '#runtime/course/kept-data.ts';
@@ -12,11 +12,11 @@ import type { LiveRun } from '#runtime/run/live-run.ts';
 import { planLesson } from '#runtime/course/plan-lesson.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
 import { choose, enter, stand, viewOf, type LessonState } from '#runtime/lessons/lesson-state.ts';
-import type { Done, PlayedBeat, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import type { Done, PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { Condition } from '#sim/conditions/condition.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import type { LessonView } from '#protocol/lesson.ts';
-import type { Pace } from '#protocol/frame.ts';
+import type { PlaybackSpeed } from '#protocol/frame.ts';
 
 const isSame = (a: readonly TimedCommand[], b: readonly TimedCommand[]): boolean => JSON.stringify(a) === JSON.stringify(b);
 
@@ -30,8 +30,7 @@ const ANSWER_MICROS = 500_000;
 const LOOK_MICROS = 100_000;
 const CATCH_UP_MICROS = 1_000_000;
 
-const linesOf = (commands: readonly TimedCommand[]): readonly string[] =>
-  commands.flatMap(({ command }) => worldCommandLine(command) ?? []);
+const linesOf = (commands: readonly TimedCommand[]): readonly string[] => commands.flatMap(({ command }) => simCommandLine(command) ?? []);
 
 /** Mutable; one for each lesson that is opened, owned by the session. */
 export class LessonGuide implements Guide {
@@ -57,7 +56,7 @@ export class LessonGuide implements Guide {
   #lost: readonly string[] = [];
   #ways: LessonView['ways'];
   #isAnew = false;
-  readonly #pace: Pace;
+  readonly #pace: PlaybackSpeed;
 
   /** @param name in the course; empty for a file that somebody brought */
   constructor(session: Session, name: string, lesson: Lesson, played: PlayedLesson) {
@@ -74,7 +73,7 @@ export class LessonGuide implements Guide {
     return { ...viewOf(this.#name, this.#lesson, this.#played, this.#state, this.#isAnew), lost: this.#lost, ways: this.#ways };
   }
 
-  get #beat(): PlayedBeat {
+  get #beat(): PlayedStep {
     const beat = this.#played.beats[this.#state.beat];
     if (beat === undefined) throw new RangeError(`the lesson has no beat ${this.#state.beat}`);
     return beat;
@@ -102,7 +101,7 @@ export class LessonGuide implements Guide {
     this.#ways = undefined;
     const run = this.#run;
     const keys = beat?.type === 'do' && beat.keepsData && run !== undefined ? await keysOf(run) : undefined;
-    this.#kept = keys && { keys, commands: run?.world.commandCount ?? 0 };
+    this.#kept = keys && { keys, commands: run?.sim.commandCount ?? 0 };
     this.#goal =
       beat?.type === 'do'
         ? new Condition({ predicate: beat.goal.predicate, since: 'last-look', violations: () => this.#run?.violations ?? [] })
@@ -125,7 +124,7 @@ export class LessonGuide implements Guide {
   /** Lets the run come to the end of the beat by the lesson's own commands. */
   async #play(): Promise<void> {
     const { spec, before, to } = this.#beat;
-    this.#run?.world.foresee(spec.commands.slice(before));
+    this.#run?.sim.foresee(spec.commands.slice(before));
     this.#session.playback.until = to;
     this.#resume();
     await this.passed();
@@ -136,7 +135,7 @@ export class LessonGuide implements Guide {
     const { playback } = this.#session;
     const run = this.#run;
     if (run === undefined || run !== this.#session.run || playback.until === undefined || run.playhead < playback.until) return;
-    if ((run.world.nextInstantAt() ?? Infinity) <= playback.until) return;
+    if ((run.sim.nextStepAt() ?? Infinity) <= playback.until) return;
     playback.until = undefined;
     this.#session.halt(run);
     run.keepPresent();
@@ -151,8 +150,8 @@ export class LessonGuide implements Guide {
     if (goal === undefined || run !== this.#run) return false;
     if (this.#reachedAt !== undefined) return this.#settle(run, this.#reachedAt);
     goal.played(run.actors);
-    let look = goal.look(run.world);
-    for (; look.type === 'asks'; look = goal.look(run.world))
+    let look = goal.look(run.sim);
+    for (; look.type === 'asks'; look = goal.look(run.sim))
       for (const question of look.questions) goal.answer(question, await run.ask(question.actor, question.inspection));
     if (!look.holds || !(await this.#isKept(run))) return false;
     this.#reachedAt = run.played;
@@ -166,7 +165,7 @@ export class LessonGuide implements Guide {
     const kept = this.#kept;
     if (kept === undefined) return true;
     if (this.#lossAt !== undefined && run.played < this.#lossAt.last + LOOK_MICROS) return false;
-    const own = run.world.spec().commands.slice(kept.commands);
+    const own = run.sim.spec().commands.slice(kept.commands);
     const now = await keysOf(run);
     const lost = now === undefined ? [] : lostKeys(kept.keys, now, own);
     if (lost.length === 0) {
@@ -197,7 +196,7 @@ export class LessonGuide implements Guide {
   /** Whether the run is not where the lesson has it. */
   #hasStrayed(run: LiveRun): boolean {
     const { spec, to } = this.#beat;
-    return run !== this.#session.run || Math.floor(run.playhead) !== to || !isSame(run.world.spec().commands, spec.commands);
+    return run !== this.#session.run || Math.floor(run.playhead) !== to || !isSame(run.sim.spec().commands, spec.commands);
   }
 
   /** What the learner did becomes part of the lesson. @returns whether it still holds then */
@@ -206,7 +205,7 @@ export class LessonGuide implements Guide {
     const { beat } = this.#state;
     const done = [
       ...this.#done.filter((each) => each.beat < beat),
-      { beat, commands: run.world.spec().commands, at: Math.floor(run.playhead) },
+      { beat, commands: run.sim.spec().commands, at: Math.floor(run.playhead) },
     ];
     const played = await planLesson(this.#lesson, done, this.#session.environment);
     if (played.problem !== undefined || !this.#isStillSo(played)) return false;

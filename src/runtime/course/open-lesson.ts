@@ -6,7 +6,7 @@ import { planLesson } from '#runtime/course/plan-lesson.ts';
 import { isQuiz, type LessonProblem } from '#runtime/lessons/lesson.ts';
 import { sheetOf } from '#runtime/lessons/lesson-sheet.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
-import type { LessonHead, LessonSheet } from '#protocol/lesson.ts';
+import type { LessonSummary, LessonSheet } from '#protocol/lesson.ts';
 
 /** @param name in the course, or empty */
 export async function openLesson(
@@ -29,7 +29,7 @@ export async function sheetFor({ environment }: Session, name: string, text: str
 }
 
 /** See `lessonHeads` in protocol/conductor.ts. */
-export const headsOf = (files: readonly (readonly [name: string, text: string])[]): readonly LessonHead[] =>
+export const headsOf = (files: readonly (readonly [name: string, text: string])[]): readonly LessonSummary[] =>
   files.flatMap(([name, text]) => {
     const read = readLesson(text);
     if (read.type === 'error') return [];

@@ -1,15 +1,15 @@
 /** Asks one member of a run, and says in etcd's manner why it does not answer. */
 
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import type { Inspection } from '#etcd/server/contract/step.ts';
-import type { Plain } from '#base/plain.ts';
-import type { Slot } from '#sim/state/slot.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
+import type { Serializable } from '#base/plain.ts';
+import type { SimMember } from '#sim/state/slot.ts';
 import type { Answered } from '#protocol/data/data.ts';
 
-export type Asked = { readonly slot: Slot; readonly answer: Plain } | { readonly error: string };
+export type Asked = { readonly slot: SimMember; readonly answer: Serializable } | { readonly error: string };
 
-export async function askMember(run: ReadableRun, member: string, question: Inspection): Promise<Asked> {
-  const slot = run.world.core.slots.find((s) => s.name === member);
+export async function askMember(run: ReadableRun, member: string, question: InspectQuery): Promise<Asked> {
+  const slot = run.sim.core.slots.find((s) => s.name === member);
   if (slot === undefined) return { error: `no member ${JSON.stringify(member)}` };
   const notRunning = { error: `${member} is not running` };
   if (slot.life !== 'up' && slot.life !== 'frozen') return notRunning;

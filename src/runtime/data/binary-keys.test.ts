@@ -10,7 +10,7 @@ import { base64 } from '#base/text/base64.ts';
 import { hexEscapes } from '#base/text/byte-escapes.ts';
 import { copiedKeys } from '#sim/scenario/copied-keys.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { runScript } from '#sim/world/script.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
@@ -32,7 +32,7 @@ function parsePairs(json: string): Pairs {
 }
 
 function cluster() {
-  const lab = new ShellLab();
+  const lab = new ShellFixture();
   const run = (line: string): string => {
     const { stdout, stderr, code } = lab.line(line);
     expect({ line, stderr, code }).toEqual({ line, stderr: '', code: 0 });
@@ -143,7 +143,7 @@ describe('the shell', () => {
   });
 
   it('accepts raw bytes in the name of a v2 user', () => {
-    const lab = new ShellLab({ enableV2: true });
+    const lab = new ShellFixture({ enableV2: true });
     expect(lab.line(String.raw`ETCDCTL_API=2 etcdctl user remove $'a\xff'`).stderr).toContain('does not exist');
   });
 
@@ -166,11 +166,11 @@ describe('a run with arbitrary bytes', () => {
           run(putLine(etcdctl, key, value));
           run(`printf '${hexEscapes(textOfBytes(key))}' | tee f | etcdctl put input`);
         }
-        const spec = lab.world.spec();
+        const spec = lab.sim.spec();
         const given = { spec: { commands: spec.commands } };
         expect(readGivenRun(runToFragment(spec))).toMatchObject({ run: given });
         expect(readGivenRun(fromUtf8(utf8(runToFile(spec))))).toMatchObject({ run: given });
-        expect(loadScenario('saved.play', fromUtf8(utf8(runScript(lab.world))), PROGRAMS)).toMatchObject(given);
+        expect(loadScenario('saved.play', fromUtf8(utf8(runScript(lab.sim))), PROGRAMS)).toMatchObject(given);
       }),
       { numRuns: 5 },
     );

@@ -1,6 +1,6 @@
 /** The data views' questions, asked of a cluster that lives in a test's tab. */
 import { describe, expect, it } from 'vitest';
-import { createConductor } from '#runtime/conductor.ts';
+import { createController } from '#runtime/conductor.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { TerminalEvent } from '#protocol/conductor.ts';
@@ -12,16 +12,16 @@ const ALL = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
 
 class Tab {
   readonly tab = new TestTab(new FakeStorage());
-  readonly conductor = createConductor(this.tab.environment);
+  readonly controller = createController(this.tab.environment);
   readonly events: TerminalEvent[] = [];
   frame: Frame | undefined;
 
   async open(): Promise<this> {
-    await this.conductor.boot({ fragment: '', scope: '' }, (update) => {
+    await this.controller.boot({ fragment: '', scope: '' }, (update) => {
       this.frame = update.frame;
       this.events.push(...update.terminal);
     });
-    await this.conductor.setPace({ type: 'fixed', rate: 1 });
+    await this.controller.setSpeed({ type: 'fixed', rate: 1 });
     expect(await this.tab.passUntil(() => this.leader !== '', 20 * SECOND)).toBe(true);
     return this;
   }
@@ -36,7 +36,7 @@ class Tab {
     for (const line of lines) {
       const exits = (): number => this.events.filter((e) => e.type === 'exit' && e.terminal === 'main').length;
       const before = exits();
-      await this.conductor.execute('main', line);
+      await this.controller.execute('main', line);
       expect(await this.tab.passUntil(() => exits() > before, 20 * SECOND)).toBe(true);
     }
     return this.events
@@ -57,7 +57,7 @@ class Tab {
   }
 
   async ask<Q extends DataQuery>(query: Q): Promise<AnswerTo<Q>> {
-    const answer = await this.conductor.data(query);
+    const answer = await this.controller.data(query);
     expect(answer.type).toBe(query.type);
     return answer as AnswerTo<Q>; // checked on the line above
   }
@@ -110,7 +110,7 @@ describe('keys of a member', () => {
 describe('watchers, leases, users', () => {
   it('watchers are known with their member, line, terminal and position', async () => {
     const tab = await new Tab().open();
-    await tab.conductor.execute('terminal-2', 'etcdctl watch --prefix /a');
+    await tab.controller.execute('terminal-2', 'etcdctl watch --prefix /a');
     await tab.pass(SECOND);
     await tab.run('etcdctl put /a/1 x');
     const { watchers } = await tab.ask({ type: 'watchers' });
@@ -125,7 +125,7 @@ describe('watchers, leases, users', () => {
         line: 'etcdctl watch --prefix /a',
       },
     ]);
-    await tab.conductor.interrupt('terminal-2');
+    await tab.controller.interrupt('terminal-2');
     await tab.pass(SECOND);
     expect((await tab.ask({ type: 'watchers' })).watchers).toEqual([]);
   });
@@ -202,7 +202,7 @@ describe('the load generator', () => {
     await tab.pass(SECOND);
     const stopped = await tab.ask({ type: 'traffic' });
     expect(stopped).toMatchObject({ state: 'stopped', total: { inFlight: 0 } });
-    await tab.conductor.seek(at);
+    await tab.controller.seek(at);
     expect((await tab.ask({ type: 'traffic' })).total).toEqual(running.total);
   });
 
@@ -236,6 +236,6 @@ describe('key completion', () => {
       String.raw`printf '%s\n' '' 'put "a\x00" v' '' '' | etcdctl txn`,
     );
     await tab.pass(SECOND);
-    expect((await tab.conductor.complete('main', 'etcdctl del a', 13)).words).toEqual([String.raw`a$'\xff'`, "a' 'b"]);
+    expect((await tab.controller.complete('main', 'etcdctl del a', 13)).words).toEqual([String.raw`a$'\xff'`, "a' 'b"]);
   });
 });

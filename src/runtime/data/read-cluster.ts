@@ -7,14 +7,14 @@ import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { DiskAnswer, MembersAnswer } from '#etcd/server/contract/inspection.ts';
 import { nodeId, type NodeId } from '#base/brand.ts';
-import { worldTime, type Slot } from '#sim/state/slot.ts';
+import { worldTime, type SimMember } from '#sim/state/slot.ts';
 import type { ClusterAnswer, ClusterQuery, ClusterRow } from '#protocol/data/data.ts';
 
 type ConfiguredMember = MembersAnswer['members'][number];
 
 export async function readCluster(run: ReadableRun, { member }: ClusterQuery): Promise<ClusterAnswer> {
   const asked = await askMember(run, member, { type: 'members' });
-  const { slots } = run.world.core;
+  const { slots } = run.sim.core;
   const known: MembersAnswer =
     'error' in asked ? { version: '', alarms: [], raised: [], members: [] } : (asked.answer as unknown as MembersAnswer); // the member's own answer; both ends are the same build
   const leader = slots
@@ -22,15 +22,15 @@ export async function readCluster(run: ReadableRun, { member }: ClusterQuery): P
     .sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0];
   const matches = new Map((run.details.get(leader?.actor ?? 0)?.progress ?? []).map((peer) => [peer.name, peer.match] as const));
   const alarmsOf = (id: bigint): readonly string[] => known.raised.filter((one) => one.id === id).map(({ alarm }) => alarm);
-  const matchOf = (id: NodeId): number | undefined => matches.get(run.world.core.slotById.get(id)?.name ?? idToHex(id));
+  const matchOf = (id: NodeId): number | undefined => matches.get(run.sim.core.slotById.get(id)?.name ?? idToHex(id));
   const inCluster = await Promise.all(
     known.members.map(async (one): Promise<ClusterRow> => {
       const id = nodeId(one.id);
-      const slot = run.world.core.slotById.get(id) ?? slots.find((s) => s.name === one.name);
+      const slot = run.sim.core.slotById.get(id) ?? slots.find((s) => s.name === one.name);
       return { ...(await configured(run, one, slot)), match: matchOf(id), alarms: alarmsOf(one.id) };
     }),
   );
-  const names = new Set(inCluster.map(({ id }) => run.world.core.slotById.get(nodeId(BigInt(`0x${id}`)))?.name));
+  const names = new Set(inCluster.map(({ id }) => run.sim.core.slotById.get(nodeId(BigInt(`0x${id}`)))?.name));
   const others = slots.filter((slot) => !names.has(slot.name) && !inCluster.some(({ name }) => name === slot.name));
   const rows = [...inCluster, ...(await Promise.all(others.map((slot) => outside(run, slot))))];
   const voters = known.members.filter((one) => !one.isLearner).length;
@@ -46,12 +46,16 @@ export async function readCluster(run: ReadableRun, { member }: ClusterQuery): P
   };
 }
 
-const placeOf = (slots: readonly Slot[], { name }: ClusterRow): number => {
+const placeOf = (slots: readonly SimMember[], { name }: ClusterRow): number => {
   const at = slots.findIndex((slot) => slot.name === name);
   return at === -1 ? slots.length : at;
 };
 
-async function configured(run: ReadableRun, one: ConfiguredMember, slot: Slot | undefined): Promise<Omit<ClusterRow, 'match' | 'alarms'>> {
+async function configured(
+  run: ReadableRun,
+  one: ConfiguredMember,
+  slot: SimMember | undefined,
+): Promise<Omit<ClusterRow, 'match' | 'alarms'>> {
   return {
     name: one.name,
     id: idToHex(nodeId(one.id)),
@@ -63,7 +67,7 @@ async function configured(run: ReadableRun, one: ConfiguredMember, slot: Slot | 
   };
 }
 
-async function outside(run: ReadableRun, slot: Slot): Promise<ClusterRow> {
+async function outside(run: ReadableRun, slot: SimMember): Promise<ClusterRow> {
   return {
     name: slot.name,
     id: slot.status === undefined ? '' : idToHex(slot.status.id),
@@ -77,7 +81,7 @@ async function outside(run: ReadableRun, slot: Slot): Promise<ClusterRow> {
   };
 }
 
-async function statusOf(run: ReadableRun, slot: Slot): Promise<ClusterRow['status']> {
+async function statusOf(run: ReadableRun, slot: SimMember): Promise<ClusterRow['status']> {
   const { status } = slot;
   if (status === undefined || (slot.life !== 'up' && slot.life !== 'frozen')) return undefined;
   const answer = await run.ask(slot.actor, { type: 'disk' });

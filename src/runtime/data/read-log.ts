@@ -18,7 +18,7 @@ export async function readLogWindow(run: ReadableRun | undefined, query: LogQuer
   const to = Math.min(Math.floor(query.to), from + WINDOW_MAX - 1);
   if (run === undefined) return { from, to, members: [] };
   const members = await Promise.all(
-    run.world.core.slots.map(async ({ actor, name, status }) => {
+    run.sim.core.slots.map(async ({ actor, name, status }) => {
       // A member that does not run answers nothing: what it was asked before it ended is still known.
       const answer = await run.ask(actor, { type: 'log', from, to });
       // The answer's type is the member's own (inspection.ts); both ends are the same build.

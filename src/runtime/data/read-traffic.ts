@@ -14,7 +14,7 @@ function shown(at: number, buckets: readonly LoadBucket[]): TrafficBucket {
 }
 
 export function readTraffic(run: ReadableRun): TrafficAnswer {
-  const states = loadProcesses(run.world.core).map(loadStateOf);
+  const states = loadProcesses(run.sim.core).map(loadStateOf);
   const byTime = new Map<number, LoadBucket[]>();
   for (const { stats } of states)
     for (const bucket of [...stats.past, stats.now]) byTime.set(bucket.at, [...(byTime.get(bucket.at) ?? []), bucket]);

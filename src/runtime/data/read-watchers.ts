@@ -21,7 +21,7 @@ function askedRevision(argv: readonly string[]): number | undefined {
 }
 
 export async function readWatchers(run: ReadableRun): Promise<WatchersAnswer> {
-  const { core } = run.world;
+  const { core } = run.sim;
   const watchers: WatcherView[] = [];
   for (const slot of core.slots) {
     if (slot.life !== 'up' && slot.life !== 'frozen') continue;

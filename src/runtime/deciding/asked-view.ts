@@ -3,8 +3,8 @@
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import { NO_NODE, nodeId } from '#base/brand.ts';
 import type { Message } from '#etcd/raft/message.ts';
-import type { Question } from '#sim/deciding/due.ts';
-import type { AskedView, LogPlace } from '#protocol/takeover.ts';
+import type { PendingDecision } from '#sim/deciding/due.ts';
+import type { DecisionPrompt, LogPlace } from '#protocol/takeover.ts';
 
 /** What a message says of a log. */
 function placeOf(message: Message): LogPlace {
@@ -12,7 +12,7 @@ function placeOf(message: Message): LogPlace {
   return { index: 'index' in message ? message.index : 0, term: 'logTerm' in message ? message.logTerm : 0 };
 }
 
-export function askedView({ event, kind, message, standing, choices }: Question, actorNames: ActorNames): AskedView {
+export function askedView({ event, kind, message, standing, choices }: PendingDecision, actorNames: ActorNames): DecisionPrompt {
   const { status, raft } = standing;
   const nameOf = (id: bigint): string => actorNames.nodeName(nodeId(id));
   const known = (id: bigint): string | undefined => (id === NO_NODE ? undefined : nameOf(id));

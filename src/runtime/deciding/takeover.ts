@@ -7,9 +7,9 @@
 import { askedView } from '#runtime/deciding/asked-view.ts';
 import type { Decider, Session } from '#runtime/conductor/session.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import type { Decision } from '#base/decision.ts';
+import type { ManualAction } from '#base/decision.ts';
 import { guaranteeAtRisk } from '#sim/deciding/consequence.ts';
-import { mayBeAsked, nextQuestion, type Question } from '#sim/deciding/due.ts';
+import { mayBeAsked, nextQuestion, type PendingDecision } from '#sim/deciding/due.ts';
 import { isSameDecision } from '#sim/deciding/question.ts';
 import type { TakeoverView, VerdictView } from '#protocol/takeover.ts';
 
@@ -20,7 +20,7 @@ export class Takeover implements Decider {
   #run: LiveRun;
   /** Messages about which somebody has decided, by their events. */
   readonly #answered = new Set<number>();
-  #question: Question | undefined;
+  #question: PendingDecision | undefined;
   #answers = 0;
   #last: VerdictView | undefined;
 
@@ -55,11 +55,11 @@ export class Takeover implements Decider {
 
   /** Called before each instant. @returns whether it has to wait */
   readonly #holds = async (run: LiveRun): Promise<boolean> => {
-    const actor = run.world.core.slots.find(({ name }) => name === this.#member)?.actor ?? 0;
+    const actor = run.sim.core.slots.find(({ name }) => name === this.#member)?.actor ?? 0;
     const isAnswered = (event: number): boolean => this.#answered.has(event);
-    if (!mayBeAsked(run.world, actor, isAnswered)) return false;
-    const { programs } = run.world.core;
-    const question = nextQuestion(run.world, programs, await run.host.checkpoint(actor), isAnswered);
+    if (!mayBeAsked(run.sim, actor, isAnswered)) return false;
+    const { programs } = run.sim.core;
+    const question = nextQuestion(run.sim, programs, await run.host.checkpoint(actor), isAnswered);
     if (question === undefined) return false;
     // A moment before it comes: whatever is done meanwhile is done before it.
     run.playhead = Math.max(run.played, question.at - 1);
@@ -74,14 +74,14 @@ export class Takeover implements Decider {
    * @param event the message about which it is: an answer that comes late is for none
    * @param chosen undefined: it was not answered in time
    */
-  answer(event: number, chosen: Decision | undefined): void {
+  answer(event: number, chosen: ManualAction | undefined): void {
     const [question, run] = [this.#question, this.#run];
     if (question?.event !== event) return;
     const { kind, own, message, standing } = question;
     const isOwn = chosen === undefined || isSameDecision(chosen, own.decision);
     if (!isOwn) {
       run.catchUp();
-      const submitted = run.world.submit({ type: 'decide', event, ...chosen });
+      const submitted = run.sim.submit({ type: 'decide', event, ...chosen });
       if (submitted.type === 'error') throw new Error(submitted.message);
       run.keepCommands();
     }

@@ -10,8 +10,8 @@ import { sentKind } from '#runtime/frame/message-text.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import { FIRST_CLIENT } from '#sim/state/links.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
-import type { MemberLife, MemberRole, MessageView } from '#protocol/frame.ts';
-import type { AppliedRecord, FlightRecord, History, HistoryQuery, LifeRecord, RoleRecord, SaveRecord } from '#protocol/history.ts';
+import type { ProcessStatus, MemberRole, MessageView } from '#protocol/frame.ts';
+import type { AppliedRecord, FlightRecord, SpaceTimeData, HistoryQuery, LifeRecord, RoleRecord, SaveRecord } from '#protocol/history.ts';
 
 /** Flights kept, of heartbeats and of everything else. */
 const HEARTBEATS_MAX = 2_000;
@@ -111,7 +111,7 @@ export class HistoryBuilder {
   }
 
   /** What is known of a stretch of time: flights that touch it, and the roles and lives that hold at its beginning. */
-  history({ from, to, heartbeats }: HistoryQuery): History {
+  history({ from, to, heartbeats }: HistoryQuery): SpaceTimeData {
     const touches = (flight: FlightRecord): boolean => flight.sentAt <= to && (flight.endedAt ?? to) >= from;
     const flights = [...this.#flights, ...(heartbeats ? this.#heartbeats : [])].filter(touches).sort((a, b) => a.sentAt - b.sentAt);
     return {
@@ -231,7 +231,7 @@ export class HistoryBuilder {
     this.#saving.delete(key);
   }
 
-  #live(member: number, at: number, life: MemberLife): void {
+  #live(member: number, at: number, life: ProcessStatus): void {
     const lane = this.#actorNames.actorName(member);
     this.#lives.push({ lane, at, life });
     bound(this.#lives, SPANS_MAX);

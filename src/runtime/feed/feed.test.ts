@@ -3,39 +3,39 @@ import { simTime } from '#base/brand.ts';
 import { FeedBuilder } from '#runtime/feed/feed.ts';
 import { FlightView } from '#runtime/frame/flight-view.ts';
 import { buildFrame, actorNamesOf } from '#runtime/frame/build.ts';
-import { TapeBuilder } from '#runtime/feed/tape.ts';
+import { TimelineBuilder } from '#runtime/feed/tape.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { leaderName } from '#sim/conditions/answers.ts';
-import { playUntil, playWhileNot } from '#sim/hosts/player.ts';
+import { advanceTo, playWhileNot } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
-import type { FeedFact, FeedItem } from '#protocol/feed.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { Frame, MessageView } from '#protocol/frame.ts';
 
 const SECOND = 1_000_000;
 
 /** A world with a feed on it. */
 class Stage {
-  readonly world: World;
+  readonly sim: Simulator;
   readonly host = createEtcdHost();
   readonly feed: FeedBuilder;
-  readonly tape = new TapeBuilder();
+  readonly tape = new TimelineBuilder();
   readonly flights: FlightView;
   readonly items: FeedItem[] = [];
   readonly ids = new Set<number>([0]);
 
   constructor() {
-    const actorNames = actorNamesOf(() => this.world);
+    const actorNames = actorNamesOf(() => this.sim);
     this.feed = new FeedBuilder(actorNames);
     this.flights = new FlightView(actorNames);
     const block = (bytes: Uint8Array): void => {
       for (const event of decodeTrace(bytes)) this.ids.add(event.id);
       for (const item of this.feed.add(bytes)) this.tape.add(item);
     };
-    this.world = World.begin({ spec: newRunSpec(5, defaultRunOptions()), programs: PROGRAMS, sink: { block } });
+    this.sim = Simulator.begin({ spec: newRunSpec(5, defaultRunOptions()), programs: PROGRAMS, sink: { block } });
   }
 
   collect(): void {
@@ -43,52 +43,50 @@ class Stage {
   }
 
   playTo(at: number): void {
-    playUntil(this.world, this.host, simTime(at), () => this.collect());
+    advanceTo(this.sim, this.host, simTime(at), () => this.collect());
   }
 
   until(holds: () => boolean): void {
-    expect(playWhileNot(this.world, this.host, holds, simTime(this.world.now + 60 * SECOND), () => this.collect())).toBe(true);
+    expect(playWhileNot(this.sim, this.host, holds, simTime(this.sim.now + 60 * SECOND), () => this.collect())).toBe(true);
   }
 
   leader(): string {
-    this.until(() => leaderName(this.world) !== undefined);
-    return leaderName(this.world) ?? '';
+    this.until(() => leaderName(this.sim) !== undefined);
+    return leaderName(this.sim) ?? '';
   }
 
   put(process: string, key: string, member: string): void {
-    const endpoint = this.world.core.slots.find((s) => s.name === member)?.config.clientUrls[0] ?? '';
+    const endpoint = this.sim.core.slots.find((s) => s.name === member)?.config.clientUrls[0] ?? '';
     const argv = ['etcdctl', '--endpoints', endpoint, 'put', key, '1'];
-    expect(this.world.submit({ type: 'start', process, client: 'you', argv, env: {}, stdin: undefined, columns: 80 }).type).toBe('ok');
+    expect(this.sim.submit({ type: 'start', process, client: 'you', argv, env: {}, stdin: undefined, columns: 80 }).type).toBe('ok');
   }
 
   look(): readonly MessageView[] {
-    return this.flights.look(
-      this.world.core.agenda.entries(),
-      (client, call) => this.world.core.clients.get(client)?.calls.get(call)?.method,
-    ).messages;
+    return this.flights.look(this.sim.core.agenda.entries(), (client, call) => this.sim.core.clients.get(client)?.calls.get(call)?.method)
+      .messages;
   }
 
   frame(): Frame {
     const facts = { generation: 1, storage: 'memory', secondTab: false, engine: '1' } as const;
     const time = {
-      now: this.world.now,
+      now: this.sim.now,
       rate: 0,
-      until: this.world.now,
+      until: this.sim.now,
       playing: false,
       pace: { type: 'adaptive' },
       head: 0,
       looking: false,
       since: 0,
     } as const;
-    return buildFrame(this.world, facts, time, { messages: this.look(), crowd: [] }, new Map(), []);
+    return buildFrame(this.sim, facts, time, { messages: this.look(), crowd: [] }, new Map(), []);
   }
 
-  facts<T extends FeedFact['type']>(
+  facts<T extends FeedEvent['type']>(
     type: T,
     member?: string,
-  ): readonly (FeedItem & { readonly fact: Extract<FeedFact, { readonly type: T }> })[] {
+  ): readonly (FeedItem & { readonly fact: Extract<FeedEvent, { readonly type: T }> })[] {
     return this.items.filter(
-      (i): i is FeedItem & { readonly fact: Extract<FeedFact, { readonly type: T }> } =>
+      (i): i is FeedItem & { readonly fact: Extract<FeedEvent, { readonly type: T }> } =>
         i.fact.type === type && (member === undefined || i.member === member),
     );
   }
@@ -102,17 +100,17 @@ describe('the feed of a leader that is cut off and comes back', () => {
 
   beforeAll(() => {
     old = stage.leader();
-    stage.playTo(stage.world.now + SECOND);
-    stage.world.submit({ type: 'isolate', nodes: [old] });
-    stage.playTo(stage.world.now + 10_000);
+    stage.playTo(stage.sim.now + SECOND);
+    stage.sim.submit({ type: 'isolate', nodes: [old] });
+    stage.playTo(stage.sim.now + 10_000);
     stage.put('p/1', 'lost', old);
-    stage.playTo(stage.world.now + 6 * SECOND);
+    stage.playTo(stage.sim.now + 6 * SECOND);
     fresh = stage.leader();
     isolated = stage.frame();
     stage.put('p/2', 'kept', fresh);
-    stage.playTo(stage.world.now + SECOND);
-    stage.world.submit({ type: 'heal' });
-    stage.playTo(stage.world.now + 3 * SECOND);
+    stage.playTo(stage.sim.now + SECOND);
+    stage.sim.submit({ type: 'heal' });
+    stage.playTo(stage.sim.now + 3 * SECOND);
   });
 
   it('says why the election began and how it was won', () => {
@@ -182,10 +180,10 @@ describe('what is on its way', () => {
   it('is drawn with its kind, place of loss and fields', () => {
     const stage = new Stage();
     const leader = stage.leader();
-    stage.playTo(stage.world.now + SECOND);
+    stage.playTo(stage.sim.now + SECOND);
     const other = leader === 'etcd-1' ? 'etcd-2' : 'etcd-1';
-    stage.world.submit({ type: 'kill', nodes: [other], powerLoss: false });
-    stage.playTo(stage.world.now + 500_000);
+    stage.sim.submit({ type: 'kill', nodes: [other], powerLoss: false });
+    stage.playTo(stage.sim.now + 500_000);
     stage.put('p/1', 'k', leader);
     stage.until(() => stage.look().some((m) => m.kind === 'call'));
     expect(stage.look().find((m) => m.kind === 'call')).toMatchObject({
@@ -203,7 +201,7 @@ describe('what is on its way', () => {
     expect(appends.length).toBeGreaterThan(0);
     expect(stage.frame().members.find((m) => m.name === other)).toMatchObject({ life: 'dead', timer: undefined });
     const timer = stage.frame().members.find((m) => m.name !== leader && m.name !== other)?.timer;
-    expect(timer?.firesAt).toBeGreaterThan(stage.world.now);
-    expect(timer?.startedAt).toBeLessThanOrEqual(stage.world.now);
+    expect(timer?.firesAt).toBeGreaterThan(stage.sim.now);
+    expect(timer?.startedAt).toBeLessThanOrEqual(stage.sim.now);
   });
 });

@@ -8,8 +8,8 @@ import { eventActor, eventIdFromNumber, simTime, type EventId } from '#base/bran
 import type { Bytes } from '#base/bytes.ts';
 import { Reader } from '#base/codec.ts';
 import { activityOf, Labels } from '#runtime/frame/labels.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
-import { outsideRequestLabel } from '#sim/outside/labels.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
+import { externalRequestLabel } from '#sim/outside/labels.ts';
 import { memberOfEvent, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { eventFact, type EventMemory } from '#runtime/feed/world-facts.ts';
 import { newRaftMemory, raftFact, type RaftMemory } from '#runtime/feed/raft-facts.ts';
@@ -17,7 +17,7 @@ import { decodePlain } from '#base/plain.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import { TRACE_SCHEMA, decodeTraceEvent, forEachRecord, type TraceEvent } from '#etcd/trace/event.ts';
-import type { FeedFact, FeedItem } from '#protocol/feed.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 
 /** Facts that are kept for an update; the oldest are dropped. */
 const PENDING_MAX = 500;
@@ -40,7 +40,7 @@ const LIFE_RAFT_TYPES: ReadonlySet<RaftEvent['type']> = new Set<RaftEvent['type'
 ]);
 
 /** The actor of the world's own events. */
-const WORLD = 0;
+const SIMULATOR = 0;
 
 /** Whoever wants to know of the same events as the feed, with what each is about. */
 export interface EventListener {
@@ -103,7 +103,7 @@ export class FeedBuilder {
   #concernsLife(record: Bytes): boolean {
     const r = new Reader(record);
     const [id, , at, kind] = [r.varint(), r.varint(), r.varint(), r.varint()];
-    if (eventActor(eventIdFromNumber(id)) === WORLD) this.#now = at;
+    if (eventActor(eventIdFromNumber(id)) === SIMULATOR) this.#now = at;
     return LIFE_KINDS.has(kind);
   }
 
@@ -113,14 +113,14 @@ export class FeedBuilder {
    */
   #dated(event: TraceEvent): TraceEvent {
     const actor = eventActor(event.id);
-    if (actor === WORLD) this.#now = event.at;
+    if (actor === SIMULATOR) this.#now = event.at;
     return this.#now === undefined || event.at === this.#now || actor > this.#actorNames.members
       ? event
       : { ...event, at: simTime(this.#now) };
   }
 
   /** A fact that is no event of the trace. */
-  note(at: number, fact: FeedFact): FeedItem {
+  note(at: number, fact: FeedEvent): FeedItem {
     const item: FeedItem = { seq: ++this.#seq, id: 0, cause: 0, at, member: undefined, term: undefined, fact };
     this.#pending.push(item);
     return item;
@@ -212,7 +212,7 @@ export class FeedBuilder {
     return proposed?.at === at ? proposed.label : undefined;
   }
 
-  #push(event: TraceEvent, fact: FeedFact, member: string | undefined, term: number | undefined): void {
+  #push(event: TraceEvent, fact: FeedEvent, member: string | undefined, term: number | undefined): void {
     const last = this.#pending.at(-1);
     if (
       fact.type === 'replicated' &&
@@ -247,7 +247,7 @@ export class FeedBuilder {
 
 /** The label that an event begins: a program's command line, or the request of an outside client. */
 function ownLabel(event: TraceEvent): string | undefined {
-  if (event.type === 'command') return outsideRequestLabel(decodePlain(event.command) as unknown as WorldCommand); // written by the world
+  if (event.type === 'command') return externalRequestLabel(decodePlain(event.command) as unknown as SimCommand); // written by the world
   if (event.type !== 'process-started') return undefined;
   const argv = decodePlain(event.argv);
   return Array.isArray(argv) ? activityOf(argv.map(String)) : undefined;

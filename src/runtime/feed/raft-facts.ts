@@ -6,7 +6,7 @@
 import type { NodeId } from '#base/brand.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
-import type { FeedFact } from '#protocol/feed.ts';
+import type { FeedEvent } from '#protocol/feed.ts';
 
 /** What is remembered of a member between its events. Mutable; owned by the feed. */
 export interface RaftMemory {
@@ -31,7 +31,7 @@ export const newRaftMemory = (voters: number, name: string, refusals: Map<string
   refusals,
 });
 
-type VoteRefusal = Extract<FeedFact, { readonly type: 'vote-refused' }>['reason'];
+type VoteRefusal = Extract<FeedEvent, { readonly type: 'vote-refused' }>['reason'];
 const REFUSALS = {
   'voted-for-other': 'already-voted',
   'follows-a-leader': 'lease',
@@ -44,7 +44,7 @@ const REFUSALS = {
  * @param label of the request that it is about, or ''
  * @param at virtual µs
  */
-export function raftFact(event: RaftEvent, memory: RaftMemory, actorNames: ActorNames, label: string, at: number): FeedFact | undefined {
+export function raftFact(event: RaftEvent, memory: RaftMemory, actorNames: ActorNames, label: string, at: number): FeedEvent | undefined {
   const name = (id: NodeId): string | undefined => (id === 0n ? undefined : actorNames.nodeName(id));
   switch (event.type) {
     case 'switched-to-configuration':
@@ -120,7 +120,7 @@ export function raftFact(event: RaftEvent, memory: RaftMemory, actorNames: Actor
 }
 
 /** A timer cannot have run for longer than the process. */
-function timedOut(ticks: number, micros: number, running: number): FeedFact {
+function timedOut(ticks: number, micros: number, running: number): FeedEvent {
   return { type: 'election-timeout', afterMicros: Math.min(micros, running), ticks, skipped: running < micros };
 }
 
@@ -128,7 +128,7 @@ function becameFollower(
   event: Extract<RaftEvent, { readonly type: 'became-follower' }>,
   memory: RaftMemory,
   lead: string | undefined,
-): FeedFact | undefined {
+): FeedEvent | undefined {
   const led = memory.role === 'leader' || event.reason === 'quorum-not-active';
   memory.role = 'follower';
   memory.term = event.term;

@@ -1,9 +1,9 @@
 /** The tape says who leads only as long as that is so. */
 import { expect, it } from 'vitest';
-import { LiveLab } from '#runtime/testing/live-lab.ts';
+import { LiveRunFixture } from '#runtime/testing/live-lab.ts';
 
 it('says of a leader that was killed, with all others, that it led', async () => {
-  const lab = new LiveLab(7);
+  const lab = new LiveRunFixture(7);
   const leader = await lab.untilLeader();
   const leading = (): unknown => lab.run.tape.items.find((item) => item.type === 'term' && item.leader !== undefined);
   expect(leading()).toMatchObject({ leader });

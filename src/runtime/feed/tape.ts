@@ -1,23 +1,23 @@
 /** The tape: terms as bands, what happened as marks. Bounded: the oldest marks and bands go first. */
 
-import type { FeedFact, FeedItem, TapeItem } from '#protocol/feed.ts';
+import type { FeedEvent, FeedItem, TimelineItem } from '#protocol/feed.ts';
 
 const MARKS_MAX = 400;
 const TERMS_MAX = 200;
 
-type Mark = Extract<TapeItem, { readonly type: 'mark' }>;
-type Band = Extract<TapeItem, { readonly type: 'term' }>;
+type Mark = Extract<TimelineItem, { readonly type: 'mark' }>;
+type Band = Extract<TimelineItem, { readonly type: 'term' }>;
 
 /** Plain, part of what is kept with a checkpoint. */
-export interface TapeState {
+export interface TimelineState {
   readonly marks: readonly Mark[];
   readonly bands: readonly Band[];
 }
 
 /** After these a member leads no more. */
-const ENDS: ReadonlySet<FeedFact['type']> = new Set(['stepped-down', 'killed', 'crashed', 'stopped', 'crash-point', 'wiped', 'started']);
+const ENDS: ReadonlySet<FeedEvent['type']> = new Set(['stepped-down', 'killed', 'crashed', 'stopped', 'crash-point', 'wiped', 'started']);
 
-function markOf(fact: FeedFact, member: string): Pick<Mark, 'kind' | 'label'> | undefined {
+function markOf(fact: FeedEvent, member: string): Pick<Mark, 'kind' | 'label'> | undefined {
   switch (fact.type) {
     case 'election-timeout':
       return { kind: 'election', label: member };
@@ -49,12 +49,12 @@ function markOf(fact: FeedFact, member: string): Pick<Mark, 'kind' | 'label'> | 
 }
 
 /** Mutable; owned by the conductor. */
-export class TapeBuilder {
+export class TimelineBuilder {
   readonly #marks: Mark[];
   #bands: Band[];
   #changed = true;
 
-  constructor(state: TapeState = { marks: [], bands: [] }) {
+  constructor(state: TimelineState = { marks: [], bands: [] }) {
     this.#marks = [...state.marks];
     this.#bands = [...state.bands];
   }
@@ -95,18 +95,18 @@ export class TapeBuilder {
   }
 
   /** The whole tape. */
-  get items(): readonly TapeItem[] {
+  get items(): readonly TimelineItem[] {
     return [...this.#bands, ...this.#marks];
   }
 
   /** The whole tape if it changed since the last call. */
-  take(): readonly TapeItem[] | undefined {
+  take(): readonly TimelineItem[] | undefined {
     if (!this.#changed) return undefined;
     this.#changed = false;
     return this.items;
   }
 
-  save(): TapeState {
+  save(): TimelineState {
     return { marks: [...this.#marks], bands: [...this.#bands] };
   }
 }

@@ -4,11 +4,11 @@ import { eventActor, nodeId, type EventId } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { INNER_CLIENT } from '#etcd/server/state/outbox.ts';
 import { decodePlain } from '#base/plain.ts';
-import { worldCommandLine } from '#terminal/world-command-line.ts';
+import { simCommandLine } from '#terminal/world-command-line.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
-import type { FeedFact } from '#protocol/feed.ts';
+import type { FeedEvent } from '#protocol/feed.ts';
 
 /** What a lost or saved thing was, remembered from when it was sent. Mutable; owned by the feed; bounded by it. */
 export interface EventMemory {
@@ -30,7 +30,7 @@ interface SentMessage {
 }
 
 const QUIET_LOSSES: ReadonlySet<string> = new Set(['MsgHeartbeat', 'MsgHeartbeatResp', 'MsgAppResp']);
-type LossReason = Extract<FeedFact, { readonly type: 'message-lost' }>['reason'];
+type LossReason = Extract<FeedEvent, { readonly type: 'message-lost' }>['reason'];
 const lossReason = (text: string): LossReason =>
   text === 'cut' || text === 'loss' || text === 'dead' || text === 'tls' ? text : 'dropped';
 const memberSides = (text: string): readonly (readonly string[])[] => (text === '' ? [] : text.split(' / ').map((side) => side.split(',')));
@@ -41,22 +41,22 @@ export function eventFact(
   memory: EventMemory,
   actorNames: ActorNames,
   label: string,
-): { readonly fact: FeedFact; readonly member?: string } | undefined {
-  return worldFact(event, memory, actorNames) ?? memberFact(event, memory, actorNames, label);
+): { readonly fact: FeedEvent; readonly member?: string } | undefined {
+  return simFact(event, memory, actorNames) ?? memberFact(event, memory, actorNames, label);
 }
 
-function worldFact(
+function simFact(
   event: TraceEvent,
   memory: EventMemory,
   actorNames: ActorNames,
-): { readonly fact: FeedFact; readonly member?: string } | undefined {
-  const at = (member: number, fact: FeedFact): { readonly fact: FeedFact; readonly member: string } => ({
+): { readonly fact: FeedEvent; readonly member?: string } | undefined {
+  const at = (member: number, fact: FeedEvent): { readonly fact: FeedEvent; readonly member: string } => ({
     fact,
     member: actorNames.actorName(member),
   });
   switch (event.type) {
     case 'command': {
-      const line = worldCommandLine(decodePlain(event.command) as unknown as WorldCommand); // written by the world
+      const line = simCommandLine(decodePlain(event.command) as unknown as SimCommand); // written by the world
       return line === undefined ? undefined : { fact: { type: 'command', line } };
     }
     case 'member-started':
@@ -120,7 +120,7 @@ function acknowledged(
   event: Extract<TraceEvent, { readonly type: 'message-delivered' }>,
   memory: EventMemory,
   actorNames: ActorNames,
-): FeedFact | undefined {
+): FeedEvent | undefined {
   const sent = memory.messages.get(event.cause);
   if (sent?.kind !== 'MsgAppResp' || sent.reject) return undefined;
   const key = `${event.from}/${event.to}`;
@@ -134,7 +134,7 @@ function memberFact(
   memory: EventMemory,
   actorNames: ActorNames,
   label: string,
-): { readonly fact: FeedFact } | undefined {
+): { readonly fact: FeedEvent } | undefined {
   const actor = eventActor(event.id);
   const client = (number: number): string => actorNames.actorName(number);
   // What a member asks of itself for a lock is no client's.
@@ -204,7 +204,7 @@ function memberFact(
 
 const appliedText = (what: string, key: Uint8Array): string => (key.length === 0 ? what : `${what} ${fromUtf8(key)}`);
 
-function saved(actor: number, op: number, memory: EventMemory): { readonly fact: FeedFact } | undefined {
+function saved(actor: number, op: number, memory: EventMemory): { readonly fact: FeedEvent } | undefined {
   const save = memory.saves.get(`${actor}/${op}`);
   memory.saves.delete(`${actor}/${op}`);
   const lost = memory.lostTicks.get(actor) ?? 0;

@@ -11,7 +11,7 @@ const stateOf = (state: string): PeerProgress['state'] => (state === 'replicate'
 
 /** Undefined if the member does not run. */
 export async function askDetail(run: ReadableRun, actor: number, actorNames: ActorNames): Promise<MemberDetail | undefined> {
-  const status = run.world.core.slots[actor - 1]?.status;
+  const status = run.sim.core.slots[actor - 1]?.status;
   if (status === undefined) return undefined;
   const from = Math.max(status.firstIndex, status.lastIndex - CELLS_MAX + 1);
   const [log, raft] = await Promise.all([run.ask(actor, { type: 'log', from, to: status.lastIndex }), run.ask(actor, { type: 'raft' })]);

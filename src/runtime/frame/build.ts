@@ -15,9 +15,9 @@ import { isQuorumPossible, remedyOf, rescueOf } from '#runtime/frame/possible-qu
 import type { ClientActor } from '#sim/state/client.ts';
 import { isPlain, type Link } from '#sim/state/links.ts';
 import { actorName } from '#sim/state/world-core.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 import type { SafetyView } from '#protocol/safety.ts';
-import type { ClientView, Frame, Headline, LinkView, MemberView, Pace, RunView } from '#protocol/frame.ts';
+import type { ClientView, Frame, Headline, LinkView, MemberView, PlaybackSpeed, RunView } from '#protocol/frame.ts';
 
 /** How the run is shown, as the conductor knows it. */
 export interface FrameTime {
@@ -26,7 +26,7 @@ export interface FrameTime {
   readonly rate: number;
   readonly until: number;
   readonly playing: boolean;
-  readonly pace: Pace;
+  readonly pace: PlaybackSpeed;
   readonly head: number;
   readonly looking: boolean;
   /** As {@link Frame.since}. */
@@ -37,8 +37,8 @@ export interface FrameTime {
 export type RunFacts = Pick<RunView, 'generation' | 'storage' | 'secondTab' | 'engine'>;
 
 /** Names of a world's actors. */
-export function actorNamesOf(world: () => World): ActorNames {
-  const core = (): World['core'] => world().core;
+export function actorNamesOf(sim: () => Simulator): ActorNames {
+  const core = (): Simulator['core'] => sim().core;
   return {
     actorName: (actor) =>
       actor === 0 ? 'world' : core().slots.length >= actor || core().clients.has(actor) ? actorName(core(), actor) : String(actor),
@@ -53,18 +53,18 @@ export function actorNamesOf(world: () => World): ActorNames {
 }
 
 export function buildFrame(
-  world: World,
+  sim: Simulator,
   facts: RunFacts,
   time: FrameTime,
   { messages, crowd }: Pick<Frame, 'messages' | 'crowd'>,
   details: ReadonlyMap<number, MemberDetail>,
   safety: readonly SafetyView[],
 ): Frame {
-  const { core } = world;
-  const actorNames = actorNamesOf(() => world);
+  const { core } = sim;
+  const actorNames = actorNamesOf(() => sim);
   const members = core.slots.map((slot) => memberView(slot, core.slots, actorNames, core.options, details.get(slot.actor)));
   return {
-    run: runView(world, facts),
+    run: runView(sim, facts),
     ...time,
     members,
     clients: [...core.clients.values()].map(clientView),
@@ -75,13 +75,13 @@ export function buildFrame(
       .filter((link) => !isPlain(link))
       .map((link) => linkView(link, actorNames)),
     partition: core.links.sides.map((side) => side.map((actor) => actorNames.actorName(actor))),
-    headline: headlineOf(world, members),
+    headline: headlineOf(sim, members),
     safe: safety.every(({ state }) => state !== 'violated'),
     safety,
   };
 }
 
-function runView({ options, seed, core }: World, facts: RunFacts): RunView {
+function runView({ options, seed, core }: Simulator, facts: RunFacts): RunView {
   return {
     ...facts,
     profile: releasesOf(core).join(' + '),
@@ -134,8 +134,8 @@ function linkView(link: Link, actorNames: ActorNames): LinkView {
 /** Entries of bootstrap are at term 1; the first election begins the second. */
 const BOOTSTRAP_TERM = 1;
 
-function headlineOf(world: World, members: readonly MemberView[]): Headline {
-  const { slots } = world.core;
+function headlineOf(sim: Simulator, members: readonly MemberView[]): Headline {
+  const { slots } = sim.core;
   const leaders = slots.filter((s) => s.life === 'up' && s.status?.role === 'leader');
   const working = leaders
     .filter((s) => s.status !== undefined && hasFollowing(s.status, slots))
@@ -146,9 +146,9 @@ function headlineOf(world: World, members: readonly MemberView[]): Headline {
   }
   const electing = members.filter((m) => m.life === 'up' && (m.role === 'candidate' || m.role === 'pre-candidate')).map((m) => m.name);
   const isFresh = members.every((m) => m.term <= BOOTSTRAP_TERM && m.role === 'follower' && m.incarnation <= 1 && m.life === 'up');
-  const quorumPossible = isQuorumPossible(world);
-  const rescue = quorumPossible ? [] : rescueOf(world);
-  const remedy = quorumPossible || rescue.length > 0 ? undefined : remedyOf(world);
+  const quorumPossible = isQuorumPossible(sim);
+  const rescue = quorumPossible ? [] : rescueOf(sim);
+  const remedy = quorumPossible || rescue.length > 0 ? undefined : remedyOf(sim);
   if (isFresh && remedy === undefined) return { type: 'booting' };
   return { type: 'no-leader', electing, quorumPossible, rescue, ...(remedy && { remedy }) };
 }

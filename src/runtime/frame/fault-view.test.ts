@@ -16,7 +16,7 @@ const RUN = playLines(
 
 describe('what the page knows of faults', () => {
   it('is in the frame, member by member, and nothing where nothing is', () => {
-    const { slots, options } = RUN.world.core;
+    const { slots, options } = RUN.sim.core;
     const views = slots.map((slot) => memberFaults(slot, options));
     expect(views[0]).toMatchObject({ armed: { point: 'defragBeforeCopy', powerLoss: true }, full: false, clock: undefined });
     expect(views[1]).toMatchObject({
@@ -27,12 +27,12 @@ describe('what the page knows of faults', () => {
       corrupt: true,
     });
     expect(views[2]).toMatchObject({ clock: { rate: 1.5, offsetMicros: 1_000_000 }, walLatency: undefined });
-    const sound = playLines('play new --nodes 1', 'play run 1s').world.core;
+    const sound = playLines('play new --nodes 1', 'play run 1s').sim.core;
     expect(sound.slots.map((slot) => memberFaults(slot, sound.options))).toEqual([undefined]);
   });
 
   it('is told as sentences', () => {
-    const feed = new FeedBuilder(actorNamesOf(() => RUN.world));
+    const feed = new FeedBuilder(actorNamesOf(() => RUN.sim));
     for (const block of RUN.blocks) feed.add(block);
     const told = feed
       .take()

@@ -2,7 +2,7 @@
 
 import type { LatencyRange } from '#terminal/world-command.ts';
 import { sameLatency, type Link } from '#sim/state/links.ts';
-import type { MemberClock, Slot } from '#sim/state/slot.ts';
+import type { MemberClock, SimMember } from '#sim/state/slot.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { ClockView, LatencyView, LinkSettingsView, MemberFaults } from '#protocol/frame.ts';
 
@@ -14,7 +14,7 @@ export const clockView = ({ rate, offset }: MemberClock): ClockView | undefined 
 
 /** Undefined if nothing is in force. */
 export function memberFaults(
-  { latency, disk, armed, clock }: Slot,
+  { latency, disk, armed, clock }: SimMember,
   options: Pick<RunOptions, 'walLatency' | 'backendLatency'>,
 ): MemberFaults | undefined {
   const changed = (now: LatencyRange, usual: LatencyRange): LatencyView | undefined =>

@@ -6,7 +6,7 @@ import { messageEntries, messageFields, messageKind } from '#runtime/frame/messa
 import { openEnvelope } from '#etcd/server/contract/envelope.ts';
 import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { MESSAGE_TYPES } from '#etcd/raft/message.ts';
-import type { AgendaEntry, AgendaItem, Flight } from '#sim/state/agenda.ts';
+import type { ScheduledEvent, SimEvent, InFlightMessage } from '#sim/state/agenda.ts';
 import { FIRST_CLIENT } from '#sim/state/links.ts';
 import type { CrowdView, MessageView } from '#protocol/frame.ts';
 
@@ -42,7 +42,7 @@ export class FlightView {
 
   /** Looks at the agenda of a world. */
   look(
-    entries: readonly AgendaEntry[],
+    entries: readonly ScheduledEvent[],
     methodOf: (client: number, call: number) => string | undefined,
   ): { readonly messages: readonly MessageView[]; readonly crowd: readonly CrowdView[]; readonly followed: readonly Followed[] } {
     const known = new Map<number, Known>();
@@ -68,7 +68,7 @@ export class FlightView {
     return { messages, crowd, followed };
   }
 
-  #describe(item: AgendaItem, flight: Flight, methodOf: (client: number, call: number) => string | undefined): Known {
+  #describe(item: SimEvent, flight: InFlightMessage, methodOf: (client: number, call: number) => string | undefined): Known {
     const base = {
       id: flight.sent,
       from: this.#actorNames.actorName(flight.from),
@@ -87,7 +87,7 @@ export class FlightView {
     return { view: { ...base, kind, fields: method === undefined ? [] : [['method', method]] }, followed: true };
   }
 
-  #describePeer(bytes: Uint8Array, flight: Flight, base: Omit<MessageView, 'kind'>): Known {
+  #describePeer(bytes: Uint8Array, flight: InFlightMessage, base: Omit<MessageView, 'kind'>): Known {
     // What travels between members and is not the core's (requests about leases) is drawn as something handed on.
     if (!RAFT_TYPES.has(flight.kind)) return { view: { ...base, kind: 'forward', fields: [['type', flight.kind]] }, followed: true };
     const message = decodeMessage(openEnvelope(bytes).message);
@@ -118,7 +118,7 @@ function crowdOf(messages: readonly MessageView[]): readonly CrowdView[] {
   return [...counted.values()];
 }
 
-function flightOf(item: AgendaItem): Flight | undefined {
+function flightOf(item: SimEvent): InFlightMessage | undefined {
   return item.type === 'peer' || item.type === 'call' || item.type === 'reply' || item.type === 'swallowed' ? item.flight : undefined;
 }
 
@@ -127,7 +127,7 @@ const isFollowed = (kind: MessageView['kind'], entries: number): boolean =>
   kind !== 'heartbeat' && kind !== 'heartbeat-ack' && (kind !== 'append' || entries > 0);
 
 /** Of a call, the pieces that a reader would follow: the question and the answer, not the ends of streams. */
-function segmentKind(item: AgendaItem, methodOf: (client: number, call: number) => string | undefined): MessageView['kind'] | undefined {
+function segmentKind(item: SimEvent, methodOf: (client: number, call: number) => string | undefined): MessageView['kind'] | undefined {
   if (item.type === 'call')
     return item.item.type === 'call' || item.item.type === 'call-message' || item.item.type === 'http' ? 'call' : undefined;
   if (item.type === 'reply') {

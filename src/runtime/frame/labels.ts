@@ -5,7 +5,7 @@
  */
 
 import type { EventId } from '#base/brand.ts';
-import { outsideActivity } from '#sim/outside/labels.ts';
+import { externalActivity } from '#sim/outside/labels.ts';
 
 const LABELS_MAX = 20_000;
 const LABEL_CHARS_MAX = 60;
@@ -47,5 +47,5 @@ export function activityOf(argv: readonly string[]): string {
     else if (word === '--endpoints' || word === '--command-timeout' || word === '--dial-timeout') skip = true;
     else if (!word.startsWith('-') || words.length > 0) words.push(word);
   }
-  return shorten(outsideActivity(argv) ?? words.join(' '));
+  return shorten(externalActivity(argv) ?? words.join(' '));
 }

@@ -8,7 +8,7 @@ import { idToHex, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { EMPTY_DETAIL, type MemberDetail } from '#runtime/frame/member-detail.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import type { RunOptions } from '#sim/run/options.ts';
-import { canComeBack, worldTime, type Slot } from '#sim/state/slot.ts';
+import { canComeBack, worldTime, type SimMember } from '#sim/state/slot.ts';
 import type { LogView, MemberView } from '#protocol/frame.ts';
 
 /**
@@ -21,7 +21,7 @@ function isFollowing(status: MemberStatus, leader: MemberStatus): boolean {
 }
 
 /** Whether a majority of a leader's voters follow it in its term; `slots` are all of the run. */
-export function hasFollowing(leader: MemberStatus, slots: readonly Slot[]): boolean {
+export function hasFollowing(leader: MemberStatus, slots: readonly SimMember[]): boolean {
   const following = slots.filter(
     (s) => s.life === 'up' && s.status !== undefined && leader.voters.includes(s.status.id) && isFollowing(s.status, leader),
   );
@@ -29,7 +29,7 @@ export function hasFollowing(leader: MemberStatus, slots: readonly Slot[]): bool
 }
 
 /** When the election timer was reset and when it fires, in world time; undefined for who has none running. */
-function timerOf(slot: Slot, status: MemberStatus, heartbeatMicros: number): MemberView['timer'] {
+function timerOf(slot: SimMember, status: MemberStatus, heartbeatMicros: number): MemberView['timer'] {
   if (status.role === 'leader' || slot.life !== 'up') return undefined;
   const at = (clock: number): number => worldTime(slot, clock);
   const left = Math.max(0, status.electionTimeout - status.electionElapsed - 1);
@@ -76,8 +76,8 @@ const NO_STATUS = {
 
 /** @param detail what the member answered last */
 export function memberView(
-  slot: Slot,
-  slots: readonly Slot[],
+  slot: SimMember,
+  slots: readonly SimMember[],
   actorNames: ActorNames,
   usual: UsualLatency,
   detail: MemberDetail = EMPTY_DETAIL,

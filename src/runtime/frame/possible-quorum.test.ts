@@ -1,19 +1,19 @@
 /** Who has to be started again for a majority to meet: as many as that takes, and only who can help. */
 import { expect, it } from 'vitest';
-import { LiveLab } from '#runtime/testing/live-lab.ts';
+import { LiveRunFixture } from '#runtime/testing/live-lab.ts';
 import { isQuorumPossible, rescueOf } from '#runtime/frame/possible-quorum.ts';
 import { headlineIn } from '#runtime/why/testing/page-claims.ts';
 import type { Headline } from '#protocol/frame.ts';
 
 it('names as many members as it takes, on one side of the network, with disks of their own', async () => {
-  const lab = new LiveLab(7, { nodes: 5 });
+  const lab = new LiveRunFixture(7, { nodes: 5 });
   await lab.untilLeader();
   await lab.pass(500_000);
   const after = async (line: string): Promise<readonly string[]> => {
     await lab.type(line);
     await lab.pass(1000);
-    expect(isQuorumPossible(lab.run.world)).toBe(false);
-    return rescueOf(lab.run.world);
+    expect(isQuorumPossible(lab.run.sim)).toBe(false);
+    return rescueOf(lab.run.sim);
   };
   expect(await after('play kill etcd-1 etcd-2 etcd-3 etcd-4')).toEqual(['etcd-1', 'etcd-2']);
   expect(await after('play wipe etcd-1')).toEqual(['etcd-2', 'etcd-3']);
@@ -22,7 +22,7 @@ it('names as many members as it takes, on one side of the network, with disks of
 
 /** The headline of a cluster of three, some seconds after these lines. */
 async function headlineAfter(...lines: readonly string[]): Promise<Headline> {
-  const lab = new LiveLab(7);
+  const lab = new LiveRunFixture(7);
   await lab.untilLeader();
   await lab.pass(500_000);
   for (const line of lines) {
@@ -60,7 +60,7 @@ it('advises nothing where too many disks are gone', async () => {
 });
 
 it('does not wait for a first election that a cut rules out', async () => {
-  const lab = new LiveLab(7);
+  const lab = new LiveRunFixture(7);
   await lab.pass(1000);
   expect(headlineIn(lab.run)).toEqual({ type: 'booting' });
   await lab.type('play partition etcd-1 / etcd-2 / etcd-3');

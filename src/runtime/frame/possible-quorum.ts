@@ -1,7 +1,7 @@
 /** Whether a majority can meet, and what it would take. */
 
-import { canComeBack, type Slot } from '#sim/state/slot.ts';
-import type { World } from '#sim/world/world.ts';
+import { canComeBack, type SimMember } from '#sim/state/slot.ts';
+import type { Simulator } from '#sim/world/world.ts';
 import type { Remedy } from '#protocol/frame.ts';
 
 /**
@@ -9,7 +9,7 @@ import type { Remedy } from '#protocol/frame.ts';
  * ran.
  * @param isHealed as if nothing were cut
  */
-function canMeet({ core: { links, slots } }: World, running: readonly Slot[], isHealed = false): boolean {
+function canMeet({ core: { links, slots } }: Simulator, running: readonly SimMember[], isHealed = false): boolean {
   return running.some(({ actor, status }) => {
     const near = running.filter((other) => isHealed || !(links.isCut(actor, other.actor) || links.isCut(other.actor, actor)));
     // Who has just begun knows of no voters yet: all members count.
@@ -19,31 +19,31 @@ function canMeet({ core: { links, slots } }: World, running: readonly Slot[], is
   });
 }
 
-const living = (world: World): readonly Slot[] => world.core.slots.filter(({ life }) => life === 'up');
-const isStartable = (slot: Slot): boolean => (slot.life === 'dead' || slot.life === 'crashed') && canComeBack(slot);
+const living = (sim: Simulator): readonly SimMember[] => sim.core.slots.filter(({ life }) => life === 'up');
+const isStartable = (slot: SimMember): boolean => (slot.life === 'dead' || slot.life === 'crashed') && canComeBack(slot);
 
 /** Whether the members that run could elect a leader. */
-export const isQuorumPossible = (world: World): boolean => canMeet(world, living(world));
+export const isQuorumPossible = (sim: Simulator): boolean => canMeet(sim, living(sim));
 
 /** The fewest of some members with whom a majority could meet; empty if all of them are not enough. */
-function fewestOf(world: World, able: readonly Slot[]): readonly Slot[] {
-  let groups: readonly (readonly Slot[])[] = [[]];
+function fewestOf(sim: Simulator, able: readonly SimMember[]): readonly SimMember[] {
+  let groups: readonly (readonly SimMember[])[] = [[]];
   for (let size = 1; size <= able.length; size++) {
-    groups = groups.flatMap((group) => able.slice(able.indexOf(group.at(-1) as Slot) + 1).map((slot) => [...group, slot])); // -1 for none
-    const found = groups.find((group) => canMeet(world, [...living(world), ...group]));
+    groups = groups.flatMap((group) => able.slice(able.indexOf(group.at(-1) as SimMember) + 1).map((slot) => [...group, slot])); // -1 for none
+    const found = groups.find((group) => canMeet(sim, [...living(sim), ...group]));
     if (found !== undefined) return found;
   }
   return [];
 }
 
 /** The fewest members that need only be started again for a majority to meet; empty if that does not help. */
-export const rescueOf = (world: World): readonly string[] => fewestOf(world, world.core.slots.filter(isStartable)).map(({ name }) => name);
+export const rescueOf = (sim: Simulator): readonly string[] => fewestOf(sim, sim.core.slots.filter(isStartable)).map(({ name }) => name);
 
 /** What brings a majority nearer where none can meet and starting members is not enough; undefined if nothing does. */
-export function remedyOf(world: World): Remedy | undefined {
-  if (canMeet(world, living(world), true)) return { type: 'heal' };
-  const able = world.core.slots.filter((slot) => slot.life === 'frozen' || isStartable(slot));
-  const frozen = fewestOf(world, able).find(({ life }) => life === 'frozen');
+export function remedyOf(sim: Simulator): Remedy | undefined {
+  if (canMeet(sim, living(sim), true)) return { type: 'heal' };
+  const able = sim.core.slots.filter((slot) => slot.life === 'frozen' || isStartable(slot));
+  const frozen = fewestOf(sim, able).find(({ life }) => life === 'frozen');
   if (frozen !== undefined) return { type: 'thaw', member: frozen.name };
-  return canMeet(world, [...living(world), ...able], true) ? { type: 'heal' } : undefined;
+  return canMeet(sim, [...living(sim), ...able], true) ? { type: 'heal' } : undefined;
 }

@@ -3,15 +3,15 @@
  * stored.
  */
 
-import type { Inspection } from '#etcd/server/contract/step.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 export interface ReadableRun {
-  readonly world: World;
+  readonly sim: Simulator;
   /** Who is who. */
   readonly actorNames: ActorNames;
   /** Virtual µs up to which time has passed on the page. */
@@ -25,5 +25,5 @@ export interface ReadableRun {
     folderOf(terminal: string): string;
   };
   /** Asks a member; it changes nothing there. */
-  ask(actor: number, question: Inspection): Promise<Plain>;
+  ask(actor: number, question: InspectQuery): Promise<Serializable>;
 }

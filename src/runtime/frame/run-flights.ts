@@ -17,7 +17,7 @@ export class RunFlights {
 
   /** What is on its way. */
   look(): { readonly messages: readonly MessageView[]; readonly crowd: readonly CrowdView[]; readonly followed: readonly Followed[] } {
-    const { core } = this.#run.world;
+    const { core } = this.#run.sim;
     const seen = this.#view.look(core.agenda.entries(), (client, call) => core.clients.get(client)?.calls.get(call)?.method);
     for (const m of seen.messages) if (m.kind === 'call') this.#newestCallAt = Math.max(this.#newestCallAt ?? 0, m.sentAt);
     return seen;
@@ -25,7 +25,7 @@ export class RunFlights {
 
   /** When the newest call was made, if one that will be answered is open. */
   get callOpenedAt(): number | undefined {
-    for (const client of this.#run.world.core.clients.values())
+    for (const client of this.#run.sim.core.clients.values())
       for (const call of client.calls.values()) if (!isStream(call.method)) return this.#newestCallAt;
     return undefined;
   }
@@ -36,7 +36,7 @@ export class RunFlights {
   }
 
   #hasStream(process: string): boolean {
-    for (const client of this.#run.world.core.clients.values()) {
+    for (const client of this.#run.sim.core.clients.values()) {
       for (const call of client.calls.values()) if (call.process === process && isStream(call.method)) return true;
     }
     return false;

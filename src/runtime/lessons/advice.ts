@@ -1,13 +1,13 @@
 /** What makes a lesson hard to follow, though it can be played. Ours have none of it (lessons.test.ts). */
 
-import type { Beat, Lesson, LessonProblem } from '#runtime/lessons/lesson.ts';
+import type { LessonStep, Lesson, LessonProblem } from '#runtime/lessons/lesson.ts';
 import type { PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import type { LessonText } from '#protocol/lesson.ts';
 
-const BEATS_MAX = 10;
+const STEPS_MAX = 10;
 const WORDS_MAX = 25;
 /** Of what a beat begins with. */
-const BEAT_WORDS_MAX = 30;
+const STEP_WORDS_MAX = 30;
 /** A language that writes no spaces between its words: characters that take as long as one of them. */
 const CHARACTERS = 2;
 
@@ -15,8 +15,8 @@ const CHARACTERS = 2;
 export function adviceOn(lesson: Lesson, { beats }: PlayedLesson): readonly LessonProblem[] {
   const advice: LessonProblem[] = [];
   const say = (line: number, message: string): void => void advice.push({ type: 'error', line, message });
-  const extra = lesson.beats[BEATS_MAX];
-  if (extra !== undefined) say(extra.line, `${lesson.beats.length} beats: ${BEATS_MAX} are enough for one lesson`);
+  const extra = lesson.beats[STEPS_MAX];
+  if (extra !== undefined) say(extra.line, `${lesson.beats.length} beats: ${STEPS_MAX} are enough for one lesson`);
   for (const { line, text } of [{ line: 1, text: lesson.title }, ...lesson.beats.flatMap(textsOf)]) {
     for (const language of lesson.languages) {
       const said = text[language];
@@ -25,7 +25,7 @@ export function adviceOn(lesson: Lesson, { beats }: PlayedLesson): readonly Less
     }
   }
   for (const { line, text } of lesson.beats)
-    for (const said of Object.values(text)) if (wordsOf(said) > BEAT_WORDS_MAX) say(line, `more than one breath: ${said}`);
+    for (const said of Object.values(text)) if (wordsOf(said) > STEP_WORDS_MAX) say(line, `more than one breath: ${said}`);
   for (const [i, beat] of lesson.beats.entries()) {
     if (beat.type !== 'predict') continue;
     const wrong = beat.answers.filter(({ idea }, n) => idea === undefined && beats[i]?.choices[n]?.isTrue === false);
@@ -34,7 +34,7 @@ export function adviceOn(lesson: Lesson, { beats }: PlayedLesson): readonly Less
   return advice;
 }
 
-function textsOf(beat: Beat): readonly { readonly line: number; readonly text: LessonText }[] {
+function textsOf(beat: LessonStep): readonly { readonly line: number; readonly text: LessonText }[] {
   const at = (text: LessonText | undefined, line = beat.line) => (text === undefined ? [] : [{ line, text }]);
   const own = [...at(beat.text), ...at(beat.because)];
   if (beat.type === 'do') return [...own, ...at(beat.hint)];

@@ -2,7 +2,7 @@
 
 import type { Lesson, LessonProblem } from '#runtime/lessons/lesson.ts';
 import { playLesson, type LessonSetup } from '#runtime/lessons/play-lesson.ts';
-import type { PlayedBeat, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import type { PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { supplyFor } from '#sim/scenario/driver.ts';
@@ -15,7 +15,7 @@ export function playLessonSync(lesson: Lesson, setup: Omit<LessonSetup, 'program
 }
 
 /** Names of the true answers of a question. */
-export const rightOf = (beat: PlayedBeat | undefined): readonly string[] =>
+export const rightOf = (beat: PlayedStep | undefined): readonly string[] =>
   beat?.choices.filter(({ isTrue }) => isTrue).map(({ name }) => name) ?? [];
 
 /** Questions whose answer stays the same though the rule is broken that they name. */

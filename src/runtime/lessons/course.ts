@@ -2,17 +2,17 @@
 
 import type { SeenViolations } from '#analysis/checker/live/seen-violations.ts';
 import { simTime } from '#base/brand.ts';
-import type { Heard } from '#runtime/lessons/heard.ts';
-import type { AskingBeat, Beat, Lesson, LessonProblem } from '#runtime/lessons/lesson.ts';
-import type { Done, PlayedBeat, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import type { ResponseRecorder } from '#runtime/lessons/heard.ts';
+import type { QuestionStep, LessonStep, Lesson, LessonProblem } from '#runtime/lessons/lesson.ts';
+import type { Done, PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { Grader, type Choice } from '#runtime/lessons/verdict.ts';
 import { watchOf, type Watch } from '#runtime/lessons/watch.ts';
-import { playBefore, playNext, type Steps, type Supply } from '#sim/hosts/demands.ts';
-import type { Instant, World } from '#sim/world/world.ts';
+import { playBefore, playNext, type Steps, type DriverResponse } from '#sim/hosts/demands.ts';
+import type { StepBatch, Simulator } from '#sim/world/world.ts';
 
 /** What is looked at while a beat is played. */
 interface Watched {
-  readonly beat: Beat;
+  readonly beat: LessonStep;
   readonly from: number;
   /** Commands of its cluster that came before it. */
   readonly before: number;
@@ -24,19 +24,19 @@ export interface CourseSetting {
   /** All that the lesson says must come out; not where a rule is broken on purpose. */
   readonly isStrict: boolean;
   readonly done: readonly Done[];
-  readonly heard: Heard;
+  readonly heard: ResponseRecorder;
 }
 
 const problem = (line: number, message: string): LessonProblem => ({ type: 'error', line, message });
 const NO_CLUSTER = 'a lesson begins with its cluster: play new must stand before its first beat';
 
 /** Mutable; owned by who plays the lesson. */
-export class Course {
+export class LessonRecorder {
   readonly #lesson: Lesson;
   readonly #lines: readonly string[];
   readonly #violations: SeenViolations;
   readonly #setting: CourseSetting;
-  readonly #beats: PlayedBeat[] = [];
+  readonly #beats: PlayedStep[] = [];
   #problem: LessonProblem | undefined;
   /** The present beat; undefined while what is played is not to be seen. */
   #watched: Watched | undefined;
@@ -63,30 +63,30 @@ export class Course {
   }
 
   /** Another cluster begins. */
-  begun(world: World): void {
+  begun(sim: Simulator): void {
     if (this.#watched !== undefined || this.#unseen !== 1)
       this.fail(problem(this.#line, 'another cluster begins unseen, between two beats: put a line --- right before play new'));
-    this.#violations.begun(world);
+    this.#violations.begun(sim);
     this.#cluster++;
     this.#moments = new Map();
   }
 
   /** A line is about to be played. */
-  *line(line: number, world: World | undefined): Steps<Supply> {
+  *line(line: number, sim: Simulator | undefined): Steps<DriverResponse> {
     this.#line = line;
-    if (this.#lesson.separators.includes(line) && world !== undefined) {
-      yield* this.#close(world);
+    if (this.#lesson.separators.includes(line) && sim !== undefined) {
+      yield* this.#close(sim);
       this.#unseen = 0;
     }
     const index = this.#beats.length + (this.#watched === undefined ? 0 : 1);
     const beat = this.#lesson.beats[index];
     if (beat !== undefined && line === beat.line) {
-      if (world === undefined) this.fail(problem(line, NO_CLUSTER));
+      if (sim === undefined) this.fail(problem(line, NO_CLUSTER));
       else {
-        yield* this.#close(world);
-        yield* this.#open(beat, world);
+        yield* this.#close(sim);
+        yield* this.#open(beat, sim);
         const done = this.#setting.done.find((each) => each.beat === index);
-        if (done !== undefined && this.#problem === undefined) return yield* this.#redo(done, index, world);
+        if (done !== undefined && this.#problem === undefined) return yield* this.#redo(done, index, sim);
       }
     }
     this.#setting.heard.line(this.#lines[line - 1] ?? '');
@@ -95,17 +95,17 @@ export class Course {
   }
 
   /** Plays what a learner did, and goes on behind the beat. */
-  *#redo({ commands, at }: Done, index: number, world: World): Steps<Supply> {
-    const known = world.spec().commands;
+  *#redo({ commands, at }: Done, index: number, sim: Simulator): Steps<DriverResponse> {
+    const known = sim.spec().commands;
     if (JSON.stringify(known) !== JSON.stringify(commands.slice(0, known.length)))
       this.fail(problem(this.#line, 'the cluster had left the way of the lesson before this beat'));
     else {
       for (const timed of commands.slice(known.length)) {
-        if (timed.at > world.now) yield* this.#watching(playBefore(world, simTime(timed.at)));
-        world.submit(timed.command);
+        if (timed.at > sim.now) yield* this.#watching(playBefore(sim, simTime(timed.at)));
+        sim.submit(timed.command);
       }
-      while ((world.nextInstantAt() ?? Infinity) <= at) yield* this.#watching(playNext(world));
-      if (at > world.now) world.advanceTo(simTime(at));
+      while ((sim.nextStepAt() ?? Infinity) <= at) yield* this.#watching(playNext(sim));
+      if (at > sim.now) sim.advanceTo(simTime(at));
     }
     const next = this.#lesson.beats[index + 1]?.line ?? this.#lines.length + 1;
     return { type: 'line', next: this.#lesson.separators.find((line) => line > this.#line && line < next) ?? next };
@@ -115,56 +115,56 @@ export class Course {
   *#watching(steps: Steps<void>): Steps<void> {
     for (let next = steps.next(); next.done !== true;) {
       const demand = next.value;
-      if (demand.type === 'played') yield* this.instant(demand.instant, demand.world);
+      if (demand.type === 'played') yield* this.instant(demand.instant, demand.sim);
       next = steps.next(demand.type === 'played' ? { type: 'played' } : yield demand);
     }
   }
 
-  *#open(beat: Beat, world: World): Steps<void> {
+  *#open(beat: LessonStep, sim: Simulator): Steps<void> {
     let grader: Grader | undefined;
     let goal: Watch | undefined;
     if (beat.type === 'predict') {
-      const begun = Grader.begin(beat, world, this.#violations.names);
+      const begun = Grader.begin(beat, sim, this.#violations.names);
       if (!(begun instanceof Grader)) return this.fail(begun);
       grader = begun;
     }
     if (beat.type === 'do') {
-      const watch = watchOf(beat.goal.text, world, this.#violations.names);
+      const watch = watchOf(beat.goal.text, sim, this.#violations.names);
       if (typeof watch === 'string') return this.fail(problem(beat.goal.line, watch));
-      if (yield* watch.holds(world)) return this.fail(problem(beat.goal.line, 'this goal is reached before anything was done'));
+      if (yield* watch.holds(sim)) return this.fail(problem(beat.goal.line, 'this goal is reached before anything was done'));
       goal = watch;
     }
     this.#setting.heard.take();
-    this.#watched = { beat, from: world.now, before: world.commandCount, grader, goal };
+    this.#watched = { beat, from: sim.now, before: sim.commandCount, grader, goal };
   }
 
   /** An instant was played. */
-  *instant({ work }: Instant, world: World): Steps<void> {
+  *instant({ work }: StepBatch, sim: Simulator): Steps<void> {
     const actors = work.map(({ actor }) => actor);
-    this.#violations.played(world, actors);
+    this.#violations.played(sim, actors);
     for (const { moment } of this.#lesson.beats) {
       if (moment === undefined) continue;
-      const known = this.#moments.get(moment.line) ?? watchOf(moment.text, world, this.#violations.names);
+      const known = this.#moments.get(moment.line) ?? watchOf(moment.text, sim, this.#violations.names);
       if (typeof known === 'string') continue; // another cluster of the lesson has the member that it names
       this.#moments.set(moment.line, known);
-      yield* known.played(world, actors);
+      yield* known.played(sim, actors);
     }
     const { grader, goal } = this.#watched ?? {};
-    if (grader !== undefined) yield* grader.played(world, actors);
-    if (goal !== undefined) yield* goal.played(world, actors);
+    if (grader !== undefined) yield* grader.played(sim, actors);
+    if (goal !== undefined) yield* goal.played(sim, actors);
   }
 
-  *#close(world: World): Steps<void> {
+  *#close(sim: Simulator): Steps<void> {
     if (this.#watched === undefined) return;
     const { beat, from, before, grader, goal } = this.#watched;
     this.#watched = undefined;
     const moment = beat.moment && this.#moments.get(beat.moment.line)?.timeFrom(from);
-    const choices = grader === undefined ? [] : yield* grader.judge(world);
+    const choices = grader === undefined ? [] : yield* grader.judge(sim);
     this.#beats.push({
       cluster: this.#cluster,
       from,
-      to: world.now,
-      spec: world.spec(),
+      to: sim.now,
+      spec: sim.spec(),
       before,
       choices,
       moment,
@@ -179,7 +179,7 @@ export class Course {
   }
 
   /** One answer must be true. */
-  #hold(beat: AskingBeat, choices: readonly Choice[]): void {
+  #hold(beat: QuestionStep, choices: readonly Choice[]): void {
     const right = choices.filter(({ isTrue }) => isTrue).map(({ name }) => name);
     if (right.length === 1) return;
     const found = right.length === 0 ? 'no answer comes out true' : `${right.length} answers come out true: ${right.join(', ')}`;
@@ -187,8 +187,8 @@ export class Course {
   }
 
   /** The file has ended, or something in it failed. */
-  *end(world: World): Steps<void> {
+  *end(sim: Simulator): Steps<void> {
     if (this.#watched === undefined) this.fail(problem(this.#line, NO_CLUSTER));
-    yield* this.#close(world);
+    yield* this.#close(sim);
   }
 }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { decideAll } from '#analysis/decision-point/decide.ts';
-import type { Outcome } from '#analysis/decision-point/outcome.ts';
+import type { TargetOutcome } from '#analysis/decision-point/outcome.ts';
 import { courseOf, fallenIn } from '#analysis/decision-point/replay.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
@@ -32,7 +32,7 @@ const SURPRISES = [
   ['issue-8129', 'etcdctl put a 2', '"type":"link"'],
 ] as const;
 
-function outcomeOf({ spec }: ReturnType<typeof runOf>, text: string): Outcome {
+function outcomeOf({ spec }: ReturnType<typeof runOf>, text: string): TargetOutcome {
   const parsed = parsePredicate(text);
   if (parsed.type !== 'error') return { type: 'condition', condition: parsed.predicate };
   for (const { command } of spec.commands)
@@ -41,7 +41,7 @@ function outcomeOf({ spec }: ReturnType<typeof runOf>, text: string): Outcome {
   throw new Error(`${text}: ${parsed.message}`);
 }
 
-function expectStepAt(run: ReturnType<typeof runOf>, outcome: Outcome, fault: string | undefined, most: number): void {
+function expectStepAt(run: ReturnType<typeof runOf>, outcome: TargetOutcome, fault: string | undefined, most: number): void {
   const answer = decideAll({ run, outcome, seed: 1, most });
   const step = answer.type === 'decided' ? answer.steps[0] : undefined;
   const instants = courseOf(run, outcome)?.instants ?? [];

@@ -10,7 +10,7 @@ const CHARACTERS_MAX = 200;
 const COMMAND = /^(?!.*\n)(?:&(\S+)\s+)?(?:at\s+\S+\s*:\s*)?(.+)/;
 
 /** Mutable; one for each lesson that is played. */
-export class Heard {
+export class ResponseRecorder {
   readonly #client: string;
   readonly #lines = new Map<string, string>();
   #answers: HeardAnswer[] = [];

@@ -1,27 +1,27 @@
 /** A lesson on paper, for who teaches it: what is said and asked, what comes out, and how long it takes. */
 
-import type { Beat, Lesson } from '#runtime/lessons/lesson.ts';
-import type { PlayedBeat, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
-import type { LessonSheet, LessonText, SheetBeat } from '#protocol/lesson.ts';
+import type { LessonStep, Lesson } from '#runtime/lessons/lesson.ts';
+import type { PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import type { LessonSheet, LessonText, SheetStep } from '#protocol/lesson.ts';
 
 /** Words of English that are read aloud in a second. */
 const WORDS_A_SECOND = 2.2;
 /** For hands and a word about them, for a task, and for what was said otherwise: seconds. */
-const TALK: Readonly<Record<Beat['type'], number>> = { see: 5, predict: 50, do: 60, understand: 20 };
+const TALK: Readonly<Record<LessonStep['type'], number>> = { see: 5, predict: 50, do: 60, understand: 20 };
 /** Virtual time for one unit of wall time where a beat does not say it, roughly. */
-const USUAL_PACE = 1 / 4;
+const USUAL_SPEED = 1 / 4;
 /** Nobody watches for longer, s. */
 const WATCHED_MAX = 40;
 
 const wordsOf = (text: LessonText | undefined): number => Object.values(text ?? {})[0]?.split(/\s+/).length ?? 0;
 
-function secondsOf(beat: Beat, { from, to }: PlayedBeat): number {
+function secondsOf(beat: LessonStep, { from, to }: PlayedStep): number {
   const answers = beat.type === 'predict' ? beat.answers.reduce((sum, { text }) => sum + wordsOf(text), 0) : 0;
   const read = (wordsOf(beat.text) + wordsOf(beat.because) + answers) / WORDS_A_SECOND;
-  return TALK[beat.type] + read + Math.min(WATCHED_MAX, (to - from) / 1e6 / (beat.pace ?? USUAL_PACE));
+  return TALK[beat.type] + read + Math.min(WATCHED_MAX, (to - from) / 1e6 / (beat.pace ?? USUAL_SPEED));
 }
 
-function beatOf(beat: Beat, played: PlayedBeat, script: string, end: number): SheetBeat {
+function stepOf(beat: LessonStep, played: PlayedStep, script: string, end: number): SheetStep {
   const right = played.choices.filter(({ isTrue }) => isTrue).map(({ name }) => name);
   const lines = script.split('\n').slice(beat.line, end);
   return {
@@ -49,7 +49,7 @@ export function sheetOf(name: string, lesson: Lesson, { beats }: PlayedLesson): 
       const played = beats[i];
       const next = lesson.beats[i + 1]?.line ?? count + 1;
       const end = separators.find((line) => line > beat.line && line < next) ?? next;
-      return played === undefined ? [] : [beatOf(beat, played, script, end - 1)];
+      return played === undefined ? [] : [stepOf(beat, played, script, end - 1)];
     }),
   };
 }

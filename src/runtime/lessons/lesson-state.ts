@@ -3,8 +3,8 @@
  * of whoever plays.
  */
 
-import { isQuiz, type Beat, type Lesson } from '#runtime/lessons/lesson.ts';
-import type { PlayedBeat, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import { isQuiz, type LessonStep, type Lesson } from '#runtime/lessons/lesson.ts';
+import type { PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import type { AnswerView, LessonPanel, LessonPhase, LessonView, QuizQuestion } from '#protocol/lesson.ts';
 
 export interface LessonState {
@@ -15,7 +15,12 @@ export interface LessonState {
   readonly chosen: string | undefined;
 }
 
-const FIRST_PHASE: Readonly<Record<Beat['type'], LessonPhase>> = { see: 'playing', understand: 'playing', predict: 'asking', do: 'doing' };
+const FIRST_PHASE: Readonly<Record<LessonStep['type'], LessonPhase>> = {
+  see: 'playing',
+  understand: 'playing',
+  predict: 'asking',
+  do: 'doing',
+};
 
 /** The beginning of a beat. */
 export const enter = (lesson: Lesson, beat: number): LessonState => ({
@@ -81,7 +86,7 @@ const askedIn = ({ beats }: Lesson): readonly QuizQuestion[] =>
 
 function answersOf(
   answers: readonly { readonly text: LessonView['text'] }[],
-  { choices }: PlayedBeat,
+  { choices }: PlayedStep,
   isSeen: boolean,
 ): readonly AnswerView[] {
   return answers.map(({ text }, i) => ({ text, isTrue: isSeen ? choices[i]?.isTrue : undefined }));

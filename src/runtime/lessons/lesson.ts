@@ -40,7 +40,7 @@ export interface LessonClick {
   readonly idea: LessonText | undefined;
 }
 
-interface BeatBase {
+interface StepBase {
   /** Its first line, counted from 1. */
   readonly line: number;
   readonly text: LessonText;
@@ -59,12 +59,12 @@ interface BeatBase {
   readonly decided: DecidedQuestion | undefined;
 }
 
-export interface SayingBeat extends BeatBase {
+export interface TextStep extends StepBase {
   /** `see`: its commands are played while it is read. `understand`: what was learned. */
   readonly type: 'see' | 'understand';
 }
 
-export interface AskingBeat extends BeatBase {
+export interface QuestionStep extends StepBase {
   readonly type: 'predict';
   readonly answers: readonly LessonAnswer[];
   readonly click: LessonClick | undefined;
@@ -74,7 +74,7 @@ export interface AskingBeat extends BeatBase {
   readonly again: readonly string[];
 }
 
-export interface DoingBeat extends BeatBase {
+export interface TaskStep extends StepBase {
   readonly type: 'do';
   readonly goal: LessonCondition;
   readonly hint: LessonText | undefined;
@@ -87,7 +87,7 @@ export interface DoingBeat extends BeatBase {
   readonly takes: string | undefined;
 }
 
-export type Beat = SayingBeat | AskingBeat | DoingBeat;
+export type LessonStep = TextStep | QuestionStep | TaskStep;
 
 export interface Lesson {
   readonly title: LessonText;
@@ -96,7 +96,7 @@ export interface Lesson {
   readonly source: LessonText | undefined;
   /** Tags of the languages that it is written in, that of the lines without a tag first. */
   readonly languages: readonly string[];
-  readonly beats: readonly Beat[];
+  readonly beats: readonly LessonStep[];
   /** Lines behind which all is played unseen, up to the next beat. */
   readonly separators: readonly number[];
   /** What is played: the same file with the lesson's own lines empty, so that lines have the same numbers. */

@@ -8,12 +8,12 @@ import { SeenViolations } from '#analysis/checker/live/seen-violations.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import { Course } from '#runtime/lessons/course.ts';
-import { Heard } from '#runtime/lessons/heard.ts';
+import { LessonRecorder } from '#runtime/lessons/course.ts';
+import { ResponseRecorder } from '#runtime/lessons/heard.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
 import type { Done, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { playScenario } from '#sim/scenario/scenario.ts';
-import type { Steps, Supply } from '#sim/hosts/demands.ts';
+import type { Steps, DriverResponse } from '#sim/hosts/demands.ts';
 
 /** The client that the commands of lessons belong to: whoever learns. */
 export const LESSON_CLIENT = 'you';
@@ -32,7 +32,7 @@ export interface LessonSetup {
 export function* playLesson(lesson: Lesson, setup: LessonSetup): Steps<PlayedLesson> {
   const violations = new SeenViolations();
   const { programs, broken = [], print = () => undefined } = setup;
-  const heard = new Heard(LESSON_CLIENT);
+  const heard = new ResponseRecorder(LESSON_CLIENT);
   const scenario = playScenario({
     text: lesson.script,
     programs,
@@ -46,32 +46,32 @@ export function* playLesson(lesson: Lesson, setup: LessonSetup): Steps<PlayedLes
     listener: violations.listener,
     violations: violations.names,
   });
-  const course = new Course(lesson, violations, { isStrict: broken.length === 0, done: setup.done ?? [], heard });
+  const course = new LessonRecorder(lesson, violations, { isStrict: broken.length === 0, done: setup.done ?? [], heard });
   const end = yield* lookingOn(scenario, course);
   if (end !== undefined) {
-    const { failure, world } = end;
+    const { failure, sim } = end;
     if (failure !== undefined) course.fail({ type: 'error', line: failure.line, message: `${failure.text}\n${failure.message}` });
-    yield* course.end(world);
+    yield* course.end(sim);
   }
   return course.played;
 }
 
 /** Lets a course look on while steps are played. @returns undefined if it gave up before their end */
-function* lookingOn<T>(steps: Steps<T>, course: Course): Steps<T | undefined> {
+function* lookingOn<T>(steps: Steps<T>, course: LessonRecorder): Steps<T | undefined> {
   for (let next = steps.next(); ;) {
     if (next.done === true) return next.value;
     const demand = next.value;
-    let supply: Supply;
+    let supply: DriverResponse;
     switch (demand.type) {
       case 'line':
-        supply = yield* course.line(demand.line, demand.world);
+        supply = yield* course.line(demand.line, demand.sim);
         break;
       case 'played':
-        yield* course.instant(demand.instant, demand.world);
+        yield* course.instant(demand.instant, demand.sim);
         supply = { type: 'played' };
         break;
       case 'reset':
-        course.begun(demand.world);
+        course.begun(demand.sim);
         supply = yield demand;
         break;
       default:

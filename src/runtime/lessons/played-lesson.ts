@@ -15,7 +15,7 @@ export interface Done {
   readonly at: number;
 }
 
-export interface PlayedBeat {
+export interface PlayedStep {
   /** Counts the clusters of the lesson, from 0. */
   readonly cluster: number;
   /** Virtual µs of its cluster. */
@@ -35,7 +35,7 @@ export interface PlayedBeat {
 
 export interface PlayedLesson {
   /** As many as could be played. */
-  readonly beats: readonly PlayedBeat[];
+  readonly beats: readonly PlayedStep[];
   /** What is wrong with it; with a rule broken on purpose perhaps what that did. */
   readonly problem: LessonProblem | undefined;
 }

@@ -4,13 +4,13 @@ import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { BROKEN_RULES } from '#base/broken-rule.ts';
 import type {
   AnswerCondition,
-  Beat,
+  LessonStep,
   Lesson,
   LessonAnswer,
   LessonClick,
   LessonCondition,
   LessonProblem,
-  SayingBeat,
+  TextStep,
 } from '#runtime/lessons/lesson.ts';
 import { readLines, type LessonWord, type Said } from '#runtime/lessons/lesson-lines.ts';
 import { readDrawing } from '#analysis/reachability/read-drawing.ts';
@@ -19,11 +19,11 @@ import { DECIDED_QUESTIONS, LESSON_PANELS, type DecidedQuestion, type LessonPane
 
 export type LessonResult = { readonly type: 'ok'; readonly lesson: Lesson } | LessonProblem;
 
-const BEATS = ['see', 'predict', 'do', 'understand'] as const;
+const STEPS = ['see', 'predict', 'do', 'understand'] as const;
 const HEAD: readonly LessonWord[] = ['lesson', 'chapter', 'belief', 'language', 'source'];
-const OF_EACH_BEAT: readonly LessonWord[] = ['because', 'source', 'moment', 'pace', 'show', 'draw', 'decided'];
+const OF_EACH_STEP: readonly LessonWord[] = ['because', 'source', 'moment', 'pace', 'show', 'draw', 'decided'];
 /** What may stand in a beat besides. */
-const OF_BEAT: Readonly<Record<(typeof BEATS)[number], readonly LessonWord[]>> = {
+const OF_STEP: Readonly<Record<(typeof STEPS)[number], readonly LessonWord[]>> = {
   see: [],
   understand: [],
   predict: ['answer', 'click', 'if', 'ever', 'never', 'idea', 'rule', 'again'],
@@ -31,7 +31,7 @@ const OF_BEAT: Readonly<Record<(typeof BEATS)[number], readonly LessonWord[]>> =
 };
 /** What may stand more than once. */
 const REPEATED: readonly LessonWord[] = ['answer', 'if', 'ever', 'never', 'idea'];
-const BEATS_MAX = 50;
+const STEPS_MAX = 50;
 /** Answers are chosen by the keys 1 to 9. */
 const ANSWERS_MAX = 9;
 
@@ -44,7 +44,7 @@ class Wrong extends Error {
   }
 }
 
-const isBeat = (word: LessonWord): word is (typeof BEATS)[number] => BEATS.some((beat) => beat === word);
+const isStep = (word: LessonWord): word is (typeof STEPS)[number] => STEPS.some((beat) => beat === word);
 
 /** Reads a lesson. */
 export function readLesson(text: string): LessonResult {
@@ -52,19 +52,19 @@ export function readLesson(text: string): LessonResult {
   if (lines.type === 'error') return lines;
   const { said, script, languages, separators } = lines;
   try {
-    const firstBeat = said.findIndex(({ word }) => isBeat(word));
-    const [title, ...head] = said.slice(0, firstBeat === -1 ? undefined : firstBeat);
+    const firstStep = said.findIndex(({ word }) => isStep(word));
+    const [title, ...head] = said.slice(0, firstStep === -1 ? undefined : firstStep);
     if (title?.word !== 'lesson') throw new Wrong(1, 'a lesson begins with lesson: and its title');
     hold([title, ...head], HEAD, 'before the first beat');
-    if (firstBeat === -1) throw new Wrong(title.line, `a lesson needs a beat: ${BEATS.join(', ')}`);
-    const beats: Beat[] = [];
-    for (let at = firstBeat; at < said.length;) {
-      const next = said.findIndex(({ word }, i) => i > at && isBeat(word));
+    if (firstStep === -1) throw new Wrong(title.line, `a lesson needs a beat: ${STEPS.join(', ')}`);
+    const beats: LessonStep[] = [];
+    for (let at = firstStep; at < said.length;) {
+      const next = said.findIndex(({ word }, i) => i > at && isStep(word));
       const end = next === -1 ? said.length : next;
-      beats.push(readBeat(said.slice(at, end)));
+      beats.push(readStep(said.slice(at, end)));
       at = end;
     }
-    if (beats.length > BEATS_MAX) throw new Wrong(beats[BEATS_MAX]?.line ?? 1, `a lesson has at most ${BEATS_MAX} beats`);
+    if (beats.length > STEPS_MAX) throw new Wrong(beats[STEPS_MAX]?.line ?? 1, `a lesson has at most ${STEPS_MAX} beats`);
     const idle = separators.find((line) => line < (beats[0]?.line ?? 0) || line > (beats.at(-1)?.line ?? 0));
     if (idle !== undefined) throw new Wrong(idle, '--- stands between two beats: what follows it is played unseen, up to the next');
     const of = (word: LessonWord) => head.find((each) => each.word === word)?.text;
@@ -94,20 +94,20 @@ function hold(said: readonly Said[], allowed: readonly LessonWord[], where: stri
   }
 }
 
-function readBeat([first, ...rest]: readonly Said[]): Beat {
-  if (first === undefined || !isBeat(first.word)) throw new TypeError('a beat begins with its word');
+function readStep([first, ...rest]: readonly Said[]): LessonStep {
+  if (first === undefined || !isStep(first.word)) throw new TypeError('a beat begins with its word');
   const { word: type, line, text } = first;
-  hold(rest, [...OF_EACH_BEAT, ...OF_BEAT[type]], `in the beat ${type}:`);
+  hold(rest, [...OF_EACH_STEP, ...OF_STEP[type]], `in the beat ${type}:`);
   const find = (word: LessonWord): Said | undefined => rest.find((each) => each.word === word);
   const [moment, pace, show, draw] = [find('moment'), find('pace'), find('show'), find('draw')];
   const decided = find('decided');
-  const base: Omit<SayingBeat, 'type'> = {
+  const base: Omit<TextStep, 'type'> = {
     line,
     text,
     because: find('because')?.text,
     source: find('source')?.text,
     moment: moment === undefined ? undefined : readCondition(moment),
-    pace: pace === undefined ? undefined : readPace(pace),
+    pace: pace === undefined ? undefined : readSpeed(pace),
     show: show === undefined ? undefined : readPanels(show),
     draw: draw === undefined ? undefined : drawnState(draw),
     decided: decided === undefined ? undefined : readDecided(decided),
@@ -142,7 +142,7 @@ function readMember(take: Said | undefined): string | undefined {
   return take?.value;
 }
 
-function readPace({ value, line }: Said): number {
+function readSpeed({ value, line }: Said): number {
   const [, over = '', under = '1'] = /^(\d{1,4}(?:\.\d{1,4})?)(?:\/(\d{1,4}))?$/.exec(value) ?? [];
   const pace = Number(over) / Number(under);
   if (over === '' || !Number.isFinite(pace) || pace < 0.0001 || pace > 100)

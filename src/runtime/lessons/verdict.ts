@@ -1,10 +1,10 @@
 /** Which answers to a question the run makes true. */
 
-import type { AnswerCondition, AskingBeat, LessonProblem } from '#runtime/lessons/lesson.ts';
+import type { AnswerCondition, QuestionStep, LessonProblem } from '#runtime/lessons/lesson.ts';
 import { withIt } from '#runtime/lessons/read-lesson.ts';
 import { watchOf, type Watch } from '#runtime/lessons/watch.ts';
 import type { Steps } from '#sim/hosts/demands.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /**
  * What can be chosen, and whether it is true. Answers are named by their number from 1, a click by what was clicked.
@@ -31,12 +31,12 @@ export class Grader {
   }
 
   /** @param world as it is when the question is asked */
-  static begin(beat: AskingBeat, world: World, violations: () => readonly string[]): Grader | LessonProblem {
+  static begin(beat: QuestionStep, sim: Simulator, violations: () => readonly string[]): Grader | LessonProblem {
     const candidates: Candidate[] = [];
-    for (const { name, conditions } of choicesOf(beat, world)) {
+    for (const { name, conditions } of choicesOf(beat, sim)) {
       const watched: Candidate['conditions'][number][] = [];
       for (const { when, text, line } of conditions) {
-        const watch = watchOf(text, world, violations);
+        const watch = watchOf(text, sim, violations);
         if (typeof watch === 'string') return { type: 'error', line, message: watch };
         watched.push({ when, watch });
       }
@@ -46,27 +46,30 @@ export class Grader {
   }
 
   /** An instant was played. */
-  *played(world: World, actors: readonly number[]): Steps<void> {
+  *played(sim: Simulator, actors: readonly number[]): Steps<void> {
     for (const { conditions } of this.#candidates)
-      for (const { when, watch } of conditions) if (when !== 'if') yield* watch.played(world, actors);
+      for (const { when, watch } of conditions) if (when !== 'if') yield* watch.played(sim, actors);
   }
 
   /** All was played. */
-  *judge(world: World): Steps<readonly Choice[]> {
+  *judge(sim: Simulator): Steps<readonly Choice[]> {
     const choices: Choice[] = [];
     for (const { name, conditions } of this.#candidates) {
       let isTrue = true;
-      for (const { when, watch } of conditions) isTrue &&= when === 'if' ? yield* watch.holds(world) : watch.hasHeld === (when === 'ever');
+      for (const { when, watch } of conditions) isTrue &&= when === 'if' ? yield* watch.holds(sim) : watch.hasHeld === (when === 'ever');
       choices.push({ name, isTrue });
     }
     return choices;
   }
 }
 
-function choicesOf(beat: AskingBeat, world: World): readonly { readonly name: string; readonly conditions: readonly AnswerCondition[] }[] {
+function choicesOf(
+  beat: QuestionStep,
+  sim: Simulator,
+): readonly { readonly name: string; readonly conditions: readonly AnswerCondition[] }[] {
   const { answers, click } = beat;
   if (click === undefined) return answers.map(({ conditions }, i) => ({ name: `${i + 1}`, conditions }));
-  const { slots } = world.core;
+  const { slots } = sim.core;
   const last = Math.max(0, ...slots.map(({ status }) => status?.lastIndex ?? 0));
   const names =
     click.on === 'member'

@@ -4,7 +4,7 @@ import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { Condition } from '#sim/conditions/condition.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import type { Steps } from '#sim/hosts/demands.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** Mutable; owned by who plays. */
 export class Watch {
@@ -18,10 +18,10 @@ export class Watch {
   }
 
   /** Whether it holds now. @param actors members that did something since it was asked last; undefined: nobody knows */
-  *holds(world: World, actors?: readonly number[]): Steps<boolean> {
+  *holds(sim: Simulator, actors?: readonly number[]): Steps<boolean> {
     this.#condition.played(actors);
     for (;;) {
-      const look = this.#condition.look(world);
+      const look = this.#condition.look(sim);
       if (look.type === 'value') return look.holds;
       const supply = yield { type: 'ask', questions: look.questions };
       if (supply.type !== 'answers') throw new TypeError(`answers were asked for, not ${supply.type}`);
@@ -30,9 +30,9 @@ export class Watch {
   }
 
   /** An instant was played. */
-  *played(world: World, actors: readonly number[]): Steps<void> {
-    const holds = yield* this.holds(world, actors);
-    if (holds && !this.#held) this.#times.push(world.now);
+  *played(sim: Simulator, actors: readonly number[]): Steps<void> {
+    const holds = yield* this.holds(sim, actors);
+    if (holds && !this.#held) this.#times.push(sim.now);
     this.#held = holds;
   }
 
@@ -54,8 +54,8 @@ export class Watch {
 }
 
 /** A condition over a world, whose members it may name; a text says what is wrong with it. */
-export function watchOf(text: string, world: World, violations: () => readonly string[]): Watch | string {
-  const parsed = parsePredicate(text, { events: EVENT_KINDS, members: world.core.slots.map(({ name }) => name) });
+export function watchOf(text: string, sim: Simulator, violations: () => readonly string[]): Watch | string {
+  const parsed = parsePredicate(text, { events: EVENT_KINDS, members: sim.core.slots.map(({ name }) => name) });
   if (parsed.type === 'error') return parsed.message;
   return new Watch(new Condition({ predicate: parsed.predicate, since: 'last-look', violations }));
 }

@@ -1,6 +1,6 @@
 /** Breakpoints: time stops at the instant in which a condition comes to hold, and the page is told which. */
 import { describe, expect, it } from 'vitest';
-import { createConductor } from '#runtime/conductor.ts';
+import { createController } from '#runtime/conductor.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import type { BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 import type { Frame } from '#protocol/frame.ts';
@@ -9,7 +9,7 @@ const SECOND = 1_000_000;
 
 class Page {
   readonly tab = new TestTab(new FakeStorage());
-  readonly conductor = createConductor(this.tab.environment);
+  readonly controller = createController(this.tab.environment);
   readonly hits: BreakpointHit[] = [];
   list: readonly BreakpointView[] = [];
   text = '';
@@ -18,7 +18,7 @@ class Page {
 
   static async open(): Promise<Page> {
     const page = new Page();
-    await page.conductor.boot({ fragment: '', scope: '' }, (update) => {
+    await page.controller.boot({ fragment: '', scope: '' }, (update) => {
       page.frame = update.frame;
       page.list = update.breakpoints ?? page.list;
       if (update.stopped !== undefined) page.hits.push(update.stopped);
@@ -33,7 +33,7 @@ class Page {
   /** Plays until it is stopped. */
   async untilStopped(): Promise<BreakpointHit> {
     const before = this.hits.length;
-    await this.conductor.play();
+    await this.controller.play();
     expect(await this.tab.passUntil(() => this.hits.length > before, 60 * SECOND)).toBe(true);
     const hit = this.hits.at(-1);
     if (hit === undefined) throw new Error('no hit');
@@ -43,7 +43,7 @@ class Page {
 
   async line(text: string): Promise<number | undefined> {
     const before = this.exits.length;
-    await this.conductor.execute('main', text);
+    await this.controller.execute('main', text);
     expect(await this.tab.passUntil(() => this.exits.length > before, 30 * SECOND)).toBe(true);
     return this.exits.at(-1);
   }
@@ -52,12 +52,12 @@ class Page {
 describe('a breakpoint', () => {
   it('stops time where its condition comes to hold, and not again while it goes on holding', async () => {
     const page = await Page.open();
-    await page.conductor.setPace({ type: 'fastest' });
-    expect(await page.conductor.addBreakpoint('leader')).toEqual({ type: 'ok', id: 1 });
+    await page.controller.setSpeed({ type: 'fastest' });
+    expect(await page.controller.addBreakpoint('leader')).toEqual({ type: 'ok', id: 1 });
     expect(await page.untilStopped()).toMatchObject({ id: 1, condition: 'leader' });
     expect(page.list).toMatchObject([{ id: 1, hits: 1, enabled: true }]);
     await page.line('play break delete 1');
-    await page.conductor.addBreakpoint('steps-down');
+    await page.controller.addBreakpoint('steps-down');
     await page.line('play isolate leader');
     expect(await page.untilStopped()).toMatchObject({ id: 2 });
     expect(page.frame?.members.map((member) => member.role)).not.toContain('leader');
@@ -65,17 +65,17 @@ describe('a breakpoint', () => {
 
   it('on a moment stops at each of them, and on a change where it changes', async () => {
     const page = await Page.open();
-    await page.conductor.setPace({ type: 'fastest' });
-    await page.conductor.addBreakpoint('event applied on etcd-2');
+    await page.controller.setSpeed({ type: 'fastest' });
+    await page.controller.addBreakpoint('event applied on etcd-2');
     const first = await page.untilStopped();
     const second = await page.untilStopped();
     expect(second.at).toBeGreaterThan(first.at);
     await page.line('play break delete all');
-    await page.conductor.play();
+    await page.controller.play();
     await page.tab.passUntil(() => page.frame?.headline.type === 'leader', 30 * SECOND);
-    await page.conductor.pause();
-    await page.conductor.addBreakpoint('lease-of "k" changes on etcd-3');
-    await page.conductor.execute('main', 'L=$(etcdctl lease grant 100 | cut -d" " -f2); etcdctl put k v --lease=$L');
+    await page.controller.pause();
+    await page.controller.addBreakpoint('lease-of "k" changes on etcd-3');
+    await page.controller.execute('main', 'L=$(etcdctl lease grant 100 | cut -d" " -f2); etcdctl put k v --lease=$L');
     expect(await page.untilStopped()).toMatchObject({ condition: 'lease-of "k" changes on etcd-3' });
   });
 
@@ -89,35 +89,35 @@ describe('a breakpoint', () => {
     expect(page.text).toBe('1  term > 99  (0 hits)\n2  outcome any = unknown  (0 hits, disabled)\n');
     expect(await page.line('play break delete 1')).toBe(0);
     expect(await page.line('play break delete 1')).toBe(1);
-    expect(await page.conductor.breakpoints()).toMatchObject([{ id: 2, enabled: false }]);
+    expect(await page.controller.breakpoints()).toMatchObject([{ id: 2, enabled: false }]);
     expect(await page.line('play break delete')).toBe(2);
     expect(await page.line('play break "term >"')).toBe(2);
     expect(page.text).toContain('term is compared with a whole number');
-    expect(await page.conductor.addBreakpoint('leader = etcd-7')).toMatchObject({ type: 'error', column: 10 });
+    expect(await page.controller.addBreakpoint('leader = etcd-7')).toMatchObject({ type: 'error', column: 10 });
   });
 
   it('is not part of the run: the trace is what it is without', async () => {
     const hashes: string[] = [];
     for (const condition of ['leader', undefined]) {
       const page = await Page.open();
-      await page.conductor.newRun({ seed: 5 });
-      await page.conductor.setPace({ type: 'fastest' });
+      await page.controller.newRun({ seed: 5 });
+      await page.controller.setSpeed({ type: 'fastest' });
       if (condition !== undefined) {
-        await page.conductor.addBreakpoint(condition);
+        await page.controller.addBreakpoint(condition);
         await page.untilStopped();
         await page.line('play break delete all');
       }
-      await page.conductor.addBreakpoint('commit >= 8 on all');
+      await page.controller.addBreakpoint('commit >= 8 on all');
       await page.untilStopped();
-      hashes.push((await page.conductor.share()).file);
+      hashes.push((await page.controller.share()).file);
     }
     expect(hashes[0]).toBe(hashes[1]);
   });
 
   it('says when it names a member that the present cluster has not', async () => {
     const page = await Page.open();
-    await page.conductor.addBreakpoint('leader = etcd-3');
-    await page.conductor.newRun({ nodes: 1 });
-    expect(await page.conductor.breakpoints()).toMatchObject([{ problem: 'no member etcd-3: there are default' }]);
+    await page.controller.addBreakpoint('leader = etcd-3');
+    await page.controller.newRun({ nodes: 1 });
+    expect(await page.controller.breakpoints()).toMatchObject([{ problem: 'no member etcd-3: there are default' }]);
   });
 });

@@ -114,7 +114,7 @@ export class Breakpoints {
       if (!each.enabled) continue;
       const before = each.held;
       each.held = await look(each, run, actors);
-      const cameToHold = each.held && (before === false || !each.condition.holdsWithoutMoment(run.world));
+      const cameToHold = each.held && (before === false || !each.condition.holdsWithoutMoment(run.sim));
       if (!cameToHold) continue;
       each.hits++;
       each.lastHitAt = run.played;
@@ -152,12 +152,12 @@ export class Breakpoints {
   }
 }
 
-const membersOf = (run: LiveRun | undefined): readonly string[] | undefined => run?.world.core.slots.map((slot) => slot.name);
+const membersOf = (run: LiveRun | undefined): readonly string[] | undefined => run?.sim.core.slots.map((slot) => slot.name);
 
 async function look({ condition }: Breakpoint, run: LiveRun, actors: readonly number[] | undefined): Promise<boolean> {
   condition.played(actors);
   for (;;) {
-    const found = condition.look(run.world);
+    const found = condition.look(run.sim);
     if (found.type === 'value') return found.holds;
     for (const question of found.questions) condition.answer(question, await run.ask(question.actor, question.inspection));
   }

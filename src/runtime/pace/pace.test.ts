@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Followed } from '#runtime/frame/flight-view.ts';
-import { AdaptivePace, FLIGHT_WALL_MICROS, fixedRate, type Scene } from '#runtime/pace/pace.ts';
+import { AdaptiveSpeed, FLIGHT_WALL_MICROS, fixedRate, type Scene } from '#runtime/pace/pace.ts';
 
 /** A message that is in flight during [from, to) of virtual time. */
 interface Trip {
@@ -27,7 +27,7 @@ function play({ until, trips = [], waiting = false, awaitedUntil, leaderlessUnti
   readonly wall: number;
   readonly tripWall: readonly number[];
 } {
-  const pace = new AdaptivePace();
+  const pace = new AdaptiveSpeed();
   if (newcomer) pace.welcome();
   const points = [...new Set([...trips.flatMap((t) => [t.from, t.to]), leaderlessUntil, callUntil, until])]
     .filter((p) => p <= until)
@@ -130,7 +130,7 @@ describe('adaptive pace', () => {
   });
 
   it('shows nothing more slowly to whoever has chosen a pace', () => {
-    const [pace, known] = [new AdaptivePace(), new AdaptivePace()];
+    const [pace, known] = [new AdaptiveSpeed(), new AdaptiveSpeed()];
     pace.welcome();
     pace.atHome();
     const scene = {

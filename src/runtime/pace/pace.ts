@@ -8,7 +8,7 @@
  */
 
 import type { Followed } from '#runtime/frame/flight-view.ts';
-import type { Pace } from '#protocol/frame.ts';
+import type { PlaybackSpeed } from '#protocol/frame.ts';
 
 /** What the pace looks at. Virtual times in µs. */
 export interface Scene {
@@ -53,7 +53,7 @@ const RATE_MAX = 500;
 const RATE_MIN = 1 / 2000;
 
 /** The adaptive pace. Mutable: remembers since when (wall time) it sees what. */
-export class AdaptivePace {
+export class AdaptiveSpeed {
   #seenAt = new Map<number, number>();
   #waitingSince: number | undefined;
   #leaderlessSince: number | undefined;
@@ -137,7 +137,7 @@ export class AdaptivePace {
 }
 
 /** The rate of a pace that does not look at the scene; undefined for the adaptive one. `fastest` has none: Infinity. */
-export function fixedRate(pace: Pace): number | undefined {
+export function fixedRate(pace: PlaybackSpeed): number | undefined {
   switch (pace.type) {
     case 'adaptive':
       return undefined;

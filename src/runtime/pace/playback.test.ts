@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Playback } from '#runtime/pace/playback.ts';
-import { LiveLab } from '#runtime/testing/live-lab.ts';
+import { LiveRunFixture } from '#runtime/testing/live-lab.ts';
 
 const MILLI = 1000;
 
@@ -23,13 +23,13 @@ describe('playback', () => {
   it('goes on at once at the fastest pace while there is more to play, and rests when there is nothing', async () => {
     let wall = 0;
     const playback = new Playback(() => (wall += MILLI));
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const stops = () => Promise.resolve(false);
     playback.pace = { type: 'fastest' };
     await playback.slice(lab.run, stops);
     expect(playback.restMillis).toBe(0);
     await lab.type('play kill all');
-    while (lab.run.world.nextInstantAt() !== undefined) await playback.slice(lab.run, stops);
+    while (lab.run.sim.nextStepAt() !== undefined) await playback.slice(lab.run, stops);
     await playback.slice(lab.run, stops);
     expect(playback.restMillis).toBe(16);
   });

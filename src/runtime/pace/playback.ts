@@ -3,13 +3,13 @@
  * see something new. While paused or hidden time stands still and is never caught up.
  */
 
-import { AdaptivePace, fixedRate, type Scene } from '#runtime/pace/pace.ts';
+import { AdaptiveSpeed, fixedRate, type Scene } from '#runtime/pace/pace.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { loadRate } from '#sim/traffic/load-commands.ts';
 import { isQuorumPossible } from '#runtime/frame/possible-quorum.ts';
 import { leaderName } from '#sim/conditions/answers.ts';
 import type { StepSize } from '#protocol/conductor.ts';
-import { REDUCED_MOTION_MILLIS, type Pace } from '#protocol/frame.ts';
+import { REDUCED_MOTION_MILLIS, type PlaybackSpeed } from '#protocol/frame.ts';
 
 /** Wall time between two slices, ms. */
 export const SLICE_MILLIS = 16;
@@ -25,7 +25,7 @@ const PICTURE_MICROS = 100_000;
 /** Wall time that one slice stands for at most: a stalled tab does not catch up. */
 const ELAPSED_MAX = 100_000;
 /** Instants that a single step plays at most. */
-const STEP_INSTANTS_MAX = 20_000;
+const SIM_STEPS_MAX = 20_000;
 /** Virtual time that a single step passes at most, µs. */
 const STEP_MICROS_MAX = 60_000_000;
 
@@ -35,8 +35,8 @@ export type Stops = (run: LiveRun) => Promise<boolean>;
 /** Mutable; owned by the conductor. */
 export class Playback {
   readonly #now: () => number;
-  readonly #adaptive = new AdaptivePace();
-  #pace: Pace = { type: 'adaptive' };
+  readonly #adaptive = new AdaptiveSpeed();
+  #pace: PlaybackSpeed = { type: 'adaptive' };
   #lastWall: number | undefined;
   /** Wall µs for which time has been running. */
   #running = 0;
@@ -54,11 +54,11 @@ export class Playback {
     this.#now = now;
   }
 
-  get pace(): Pace {
+  get pace(): PlaybackSpeed {
     return this.#pace;
   }
 
-  set pace(pace: Pace) {
+  set pace(pace: PlaybackSpeed) {
     this.#pace = pace;
     if (pace.type !== 'adaptive') this.#adaptive.atHome();
   }
@@ -76,7 +76,7 @@ export class Playback {
   /** Wall ms until the next instant of a run, at the rate of the last slice. */
   millisUntilDue(run: LiveRun): number {
     if (this.#lastWall === undefined || this.#rate === 0) return Infinity;
-    const dueAt = this.#lastWall + ((run.world.nextInstantAt() ?? Infinity) - run.playhead) / this.#rate;
+    const dueAt = this.#lastWall + ((run.sim.nextStepAt() ?? Infinity) - run.playhead) / this.#rate;
     return Math.max(0, dueAt - this.#now()) / 1000;
   }
 
@@ -122,7 +122,7 @@ export class Playback {
     let played = 0;
     const work = this.#pace.type === 'fastest' ? WORK_FASTEST_MICROS : WORK_MICROS;
     for (let goesOn = true; goesOn && this.#now() - wall <= work;) {
-      const instant = run.world.nextInstantAt() ?? Infinity;
+      const instant = run.sim.nextStepAt() ?? Infinity;
       const awaited = run.terminals.nextAwaited ?? Infinity;
       const end = this.until ?? Infinity;
       const next = Math.min(instant, awaited, end);
@@ -140,7 +140,7 @@ export class Playback {
       if (end < Math.min(instant, awaited)) break;
       if (awaited < instant) goesOn = await resume(run, awaited);
       else {
-        if (!(await run.playInstant())) break;
+        if (!(await run.runNextStep())) break;
         played++;
         goesOn = !(await stops(run));
       }
@@ -166,12 +166,12 @@ async function resume(run: LiveRun, awaited: number): Promise<boolean> {
 const FOLLOWED_RATE_MAX = 20;
 
 function sceneOf(run: LiveRun): Scene {
-  if (loadRate(run.world.core) > FOLLOWED_RATE_MAX)
+  if (loadRate(run.sim.core) > FOLLOWED_RATE_MAX)
     return { now: run.playhead, followed: [], leaderless: false, waiting: false, awaitedUntil: undefined, callOpenedAt: undefined };
   return {
     now: run.playhead,
     followed: run.flights.look().followed,
-    leaderless: leaderName(run.world) === undefined && isQuorumPossible(run.world),
+    leaderless: leaderName(run.sim) === undefined && isQuorumPossible(run.sim),
     waiting: run.flights.isWaiting,
     awaitedUntil: run.terminals.awaitedUntil,
     callOpenedAt: run.flights.callOpenedAt,
@@ -188,10 +188,10 @@ const STATE_MICROS_MAX = 2_000_000;
 export async function playStep(run: LiveRun, size: StepSize, stops: Stops = async () => false): Promise<void> {
   const limit = run.playhead + (size === 'state' ? STATE_MICROS_MAX : STEP_MICROS_MAX);
   const isDone = stepCondition(run, size);
-  for (let n = 0; n < STEP_INSTANTS_MAX; n++) {
-    const next = run.world.nextInstantAt();
+  for (let n = 0; n < SIM_STEPS_MAX; n++) {
+    const next = run.sim.nextStepAt();
     if (next === undefined || next > limit) return;
-    if (!(await run.playInstant()) || (await stops(run)) || isDone()) return;
+    if (!(await run.runNextStep()) || (await stops(run)) || isDone()) return;
   }
 }
 
@@ -200,7 +200,7 @@ export async function playStep(run: LiveRun, size: StepSize, stops: Stops = asyn
  * or the network is.
  */
 function statesOf(run: LiveRun): string {
-  const { slots, links } = run.world.core;
+  const { slots, links } = run.sim.core;
   const members = slots.map(({ life, status }) =>
     status === undefined ? life : [life, status.role, status.term, status.vote, status.lead, status.commit].join('/'),
   );
@@ -212,7 +212,7 @@ const drawnMessages = (run: LiveRun): ReadonlySet<number> => new Set(run.flights
 
 /** Says after each instant whether the step is over. */
 function stepCondition(run: LiveRun, size: StepSize): () => boolean {
-  const termOf = (): number => Math.max(0, ...run.world.core.slots.map((s) => s.status?.term ?? 0));
+  const termOf = (): number => Math.max(0, ...run.sim.core.slots.map((s) => s.status?.term ?? 0));
   const term = termOf();
   const states = statesOf(run);
   let before = drawnMessages(run);

@@ -4,7 +4,7 @@
  */
 
 /** Mutable; owned by the conductor. */
-export class Turns {
+export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve();
 
   /** Runs when all earlier turns are over. A turn that throws does not stop the next. */

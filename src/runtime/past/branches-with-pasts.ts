@@ -2,27 +2,27 @@
 
 import { BranchMemories, type Memory } from '#runtime/past/branch-memories.ts';
 import { ChunkPool } from '#runtime/past/chunk-pool.ts';
-import { Past } from '#runtime/past/past.ts';
+import { CheckpointCache } from '#runtime/past/past.ts';
 import { BranchTree, type Branch } from '#runtime/run/branches.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 
 /** Mutable; for one run. */
 export class BranchesWithPasts extends BranchTree {
   readonly pool = new ChunkPool();
-  readonly #pasts = new Map<number, Past>();
+  readonly #pasts = new Map<number, CheckpointCache>();
   readonly #memories = new BranchMemories();
 
   /** Checkpoints of the present branch. */
-  get past(): Past {
+  get past(): CheckpointCache {
     return this.pastOf(this.current.id);
   }
 
-  get pasts(): Iterable<Past> {
+  get pasts(): Iterable<CheckpointCache> {
     return this.#pasts.values();
   }
 
-  pastOf(id: number): Past {
-    const known = this.#pasts.get(id) ?? Past.begin(this.pool);
+  pastOf(id: number): CheckpointCache {
+    const known = this.#pasts.get(id) ?? CheckpointCache.begin(this.pool);
     this.#pasts.set(id, known);
     return known;
   }

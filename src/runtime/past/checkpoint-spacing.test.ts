@@ -6,10 +6,10 @@ import { describe, expect, it } from 'vitest';
 import { CheckpointSpacing } from '#runtime/past/checkpoint-spacing.ts';
 import { ChunkPool } from '#runtime/past/chunk-pool.ts';
 import { Session } from '#runtime/conductor/session.ts';
-import { PAST_APART_MAX, PAST_INTERVAL_MICROS, Past } from '#runtime/past/past.ts';
+import { PAST_APART_MAX, PAST_INTERVAL_MICROS, CheckpointCache } from '#runtime/past/past.ts';
 import { playStep } from '#runtime/pace/playback.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
-import type { Pace } from '#protocol/frame.ts';
+import type { PlaybackSpeed } from '#protocol/frame.ts';
 
 const SECOND = 1_000_000;
 
@@ -22,7 +22,7 @@ interface Played {
  * A tab in which `seconds` of virtual time have gone by.
  * @param readingMicros wall time that a look at the clock takes: the less, the longer a slice
  */
-async function played(seconds: number, pace: Pace, lines: readonly string[], readingMicros = 10): Promise<Played> {
+async function played(seconds: number, pace: PlaybackSpeed, lines: readonly string[], readingMicros = 10): Promise<Played> {
   const tab = new TestTab(new FakeStorage(), { readingMicros });
   const session = new Session(tab.environment);
   await session.boot({ fragment: '', scope: '' }, () => undefined);
@@ -45,18 +45,18 @@ function gapsOf({ run, travel }: Session): readonly number[] {
   return times.slice(1).map((at, i) => at - (times[i] ?? 0));
 }
 
-const FASTEST: Pace = { type: 'fastest' };
+const FASTEST: PlaybackSpeed = { type: 'fastest' };
 
 describe('another checkpoint', () => {
-  const begun = { played: 5 * SECOND, world: { traceBytes: 100_000 } };
+  const begun = { played: 5 * SECOND, sim: { traceBytes: 100_000 } };
   const after = (micros: number, bytes: number) => ({
     played: begun.played + micros,
-    world: { traceBytes: begun.world.traceBytes + bytes },
+    sim: { traceBytes: begun.sim.traceBytes + bytes },
   });
   const kept = (at: number) => ({ at, view: at, checkpoint: { world: new Uint8Array(1), members: [] } });
 
   it('is due after the interval, or sooner where much happened and there was time for it, and never at once', () => {
-    const past = Past.begin(new ChunkPool());
+    const past = CheckpointCache.begin(new ChunkPool());
     let wall = 0;
     const isDue = (micros: number, bytes: number, waited = 1_000_000) => {
       const spacing = new CheckpointSpacing(() => wall, begun, past);
@@ -71,7 +71,7 @@ describe('another checkpoint', () => {
   });
 
   it('is not needed where the branch has one, nor shortly before it', () => {
-    const past = Past.begin(new ChunkPool());
+    const past = CheckpointCache.begin(new ChunkPool());
     past.add(kept(begun.played));
     past.add(kept(begun.played + 4 * SECOND));
     let wall = 0;
@@ -86,7 +86,7 @@ describe('another checkpoint', () => {
   });
 
   it('is due before one that is too far away', () => {
-    const past = Past.begin(new ChunkPool());
+    const past = CheckpointCache.begin(new ChunkPool());
     past.add(kept(begun.played));
     past.add(kept(begun.played + 5_500_000));
     expect(new CheckpointSpacing(() => 0, begun, past).isDue(after(3 * SECOND, 1000), past)).toBe(true);
@@ -96,7 +96,7 @@ describe('another checkpoint', () => {
 describe('checkpoints are at most 5 virtual seconds apart', () => {
   it('while an idle cluster of five goes by at the fastest pace, in slices that take longer than that', async () => {
     const { session } = await played(90, FASTEST, ['play new --nodes 5 --seed 7']);
-    expect(session.run?.world.core.slots).toHaveLength(5);
+    expect(session.run?.sim.core.slots).toHaveLength(5);
     expect(session.travel.past.times.length).toBeGreaterThan(18);
     expect(Math.max(...gapsOf(session))).toBeLessThanOrEqual(PAST_APART_MAX);
   });

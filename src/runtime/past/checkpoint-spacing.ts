@@ -6,7 +6,7 @@
  */
 
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import { PAST_APART_MAX, PAST_INTERVAL_MICROS, type Past } from '#runtime/past/past.ts';
+import { PAST_APART_MAX, PAST_INTERVAL_MICROS, type CheckpointCache } from '#runtime/past/past.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 
 /**
@@ -25,7 +25,7 @@ const WALL_LEAST = 60_000;
 export interface Playing {
   /** Virtual µs. */
   readonly played: number;
-  readonly world: { readonly traceBytes: number };
+  readonly sim: { readonly traceBytes: number };
 }
 
 /** Mutable; one for each that plays. */
@@ -38,15 +38,15 @@ export class CheckpointSpacing {
   #nextWall: number;
 
   /** @param now wall µs */
-  constructor(now: () => number, { played, world }: Playing, past: Past) {
+  constructor(now: () => number, { played, sim }: Playing, past: CheckpointCache) {
     this.#now = now;
     this.#at = past.times.findLast((at) => at <= played) ?? played;
-    this.#traceBytes = world.traceBytes;
+    this.#traceBytes = sim.traceBytes;
     this.#nextWall = now() + WALL_LEAST;
   }
 
   /** An instant was played: whether a checkpoint is to be taken here. */
-  isDue(run: Playing, past: Past): boolean {
+  isDue(run: Playing, past: CheckpointCache): boolean {
     const { played } = run;
     if (past.has(played)) {
       this.#passed(run);
@@ -56,12 +56,12 @@ export class CheckpointSpacing {
     if (passed < LEAST_MICROS) return false;
     const next = past.next(played) ?? Infinity;
     if (passed >= PAST_INTERVAL_MICROS && next - this.#at > PAST_APART_MAX) return true;
-    const isLong = run.world.traceBytes - this.#traceBytes >= TRACE_BYTES;
+    const isLong = run.sim.traceBytes - this.#traceBytes >= TRACE_BYTES;
     return isLong && next - played >= LEAST_MICROS && this.#now() >= this.#nextWall;
   }
 
   /** Takes one; the world must be between instants. */
-  async take(run: LiveRun, past: Past): Promise<StoredCheckpoint> {
+  async take(run: LiveRun, past: CheckpointCache): Promise<StoredCheckpoint> {
     const before = this.#now();
     const kept = { at: run.played, ...(await run.checkpoint()) };
     past.add(kept);
@@ -71,8 +71,8 @@ export class CheckpointSpacing {
     return kept;
   }
 
-  #passed({ played, world }: Playing): void {
+  #passed({ played, sim }: Playing): void {
     this.#at = played;
-    this.#traceBytes = world.traceBytes;
+    this.#traceBytes = sim.traceBytes;
   }
 }

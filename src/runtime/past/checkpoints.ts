@@ -1,12 +1,12 @@
 /**
  * Checkpoints of the present run, taken as it is played, where they are due ({@link CheckpointSpacing}): at the fastest
- * pace in the middle of a slice. Each is kept in memory, to go back to ({@link Past}). Of a run that is kept some go to
+ * pace in the middle of a slice. Each is kept in memory, to go back to ({@link CheckpointCache}). Of a run that is kept some go to
  * the tab's storage, to come back to after a reload: all of one is written, so that has a budget of wall time.
  */
 
 import { CheckpointSpacing } from '#runtime/past/checkpoint-spacing.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import type { Past } from '#runtime/past/past.ts';
+import type { CheckpointCache } from '#runtime/past/past.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 
@@ -30,15 +30,15 @@ export class Checkpoints {
   }
 
   /** Another run, or another instant. */
-  reset(run: LiveRun, past: Past): void {
+  reset(run: LiveRun, past: CheckpointCache): void {
     this.#spacing = new CheckpointSpacing(this.#now, run, past);
     this.#unstored = undefined;
     this.#stoodAt = -1;
   }
 
   /** An instant was played: marks the trace, and takes a checkpoint into memory if it is time. */
-  async played(run: LiveRun, past: Past): Promise<void> {
-    past.marks.note(run.played, () => run.world.traceHash().hash);
+  async played(run: LiveRun, past: CheckpointCache): Promise<void> {
+    past.marks.note(run.played, () => run.sim.traceHash().hash);
     if (this.#spacing?.isDue(run, past) === true) this.#unstored = await this.#spacing.take(run, past);
   }
 

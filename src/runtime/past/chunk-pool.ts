@@ -4,7 +4,7 @@
  * counted. Equality is decided by the bytes, never by a hash.
  */
 
-import { present } from '#base/assert.ts';
+import { assertDefined } from '#base/assert.ts';
 import { concatBytes, equalBytes, type Bytes } from '#base/bytes.ts';
 import { crc32c } from '#base/crc32c.ts';
 
@@ -123,7 +123,7 @@ export class ChunkPool {
     const groups: Group[] = [];
     for (let from = 0; from < pieces.length;) {
       let end = from + 1;
-      while (end < pieces.length && end - from < GROUP_MAX && (present(pieces[end - 1], 'a piece').key & GROUP_MASK) !== 0) end++;
+      while (end < pieces.length && end - from < GROUP_MAX && (assertDefined(pieces[end - 1], 'a piece').key & GROUP_MASK) !== 0) end++;
       groups.push(this.#group(pieces, from, end));
       from = end;
     }
@@ -131,7 +131,7 @@ export class ChunkPool {
   }
 
   #group(pieces: readonly Piece[], from: number, end: number): Group {
-    const first = present(pieces[from], 'the first of a group');
+    const first = assertDefined(pieces[from], 'the first of a group');
     const isSame = (group: Group): boolean =>
       group.pieces.length === end - from && group.pieces.every((piece, i) => piece === pieces[from + i]);
     const known = first.groups.find(isSame);
@@ -161,7 +161,7 @@ export class ChunkPool {
   }
 
   #disband(group: Group): void {
-    const first = present(group.pieces[0], 'the first of a group');
+    const first = assertDefined(group.pieces[0], 'the first of a group');
     first.groups = first.groups.filter((each) => each !== group);
     for (const piece of group.pieces) if (--piece.uses === 0) this.#drop(piece);
   }
@@ -182,7 +182,7 @@ export class ChunkPool {
   }
 
   #drop(piece: Piece): void {
-    const rest = present(this.#pieces.get(piece.key), 'pieces of a key').filter((each) => each !== piece);
+    const rest = assertDefined(this.#pieces.get(piece.key), 'pieces of a key').filter((each) => each !== piece);
     if (rest.length === 0) this.#pieces.delete(piece.key);
     else this.#pieces.set(piece.key, rest);
     this.#size -= piece.bytes.length;

@@ -17,7 +17,7 @@ async function played(): Promise<Page> {
   await page.run('play run 12s', 60 * SECOND);
   // Another engine would give the lease another id: what it is cannot be played again.
   await page.run('etcdctl put late 1 --lease=$(etcdctl lease grant 3600 | cut -d" " -f2)');
-  await page.conductor.pause();
+  await page.controller.pause();
   await page.tab.passUntil(() => false, 2 * SECOND);
   return page;
 }
@@ -25,7 +25,7 @@ async function played(): Promise<Page> {
 /** What is told of a run that was given away, once its trace has been compared. */
 async function toldOf(file: string): Promise<readonly Notice[]> {
   const page = await new Page(new FakeStorage()).boot();
-  await page.conductor.openRun(file);
+  await page.controller.openRun(file);
   await page.until(() => page.notices.some((notice) => notice.type === 'trace-compared'), 60 * SECOND);
   return page.notices;
 }
@@ -44,11 +44,11 @@ describe('a stored run of another version of the engine', () => {
     expect(await page.keys('etcd-1')).toEqual(keys);
     expect(earliest(page)).toBeGreaterThan(0);
     await page.until(() => earliest(page) === 0, 60 * SECOND);
-    await page.conductor.seek(2 * SECOND);
+    await page.controller.seek(2 * SECOND);
     expect(page.frame.now).toBe(2 * SECOND);
     expect(await page.keys('etcd-1', 'late')).toEqual([]);
-    await page.conductor.seek(now);
-    await page.conductor.play();
+    await page.controller.seek(now);
+    await page.controller.play();
     await page.run('etcdctl put later 1');
     expect(await page.keys(page.leader ?? '', 'later')).toHaveLength(1);
     // From now on it is a run of this engine.
@@ -72,9 +72,9 @@ describe('a stored run of another version of the engine', () => {
       { type: 'restored', now, older: 'goes-on' },
       { type: 'older-past', since, isLost: true },
     ]);
-    await page.conductor.play();
+    await page.controller.play();
     await page.run('etcdctl put later 1; play run 1s');
-    await page.conductor.seek(0);
+    await page.controller.seek(0);
     expect(page.frame.now).toBe(since);
     const again = await page.reload();
     expect(again.notices).toEqual([{ type: 'restored', now: again.frame.now }]);
@@ -87,20 +87,20 @@ describe('a run file of another version of the engine', () => {
   it('goes on from the state that is in it', async () => {
     const before = await played();
     const keys = await before.keys('etcd-1');
-    const { file } = await before.conductor.share({ at: String(Math.floor(before.frame.now)), time: 'stands' });
+    const { file } = await before.controller.share({ at: String(Math.floor(before.frame.now)), time: 'stands' });
     setEngine('9', { isOther: true });
     const page = await new Page(new FakeStorage()).boot();
-    await page.conductor.openRun(file);
+    await page.controller.openRun(file);
     expect(page.notices).toEqual([{ type: 'other-engine', made: '8', present: '9', isWhole: true }]);
     expect(page.frame).toMatchObject({ now: Math.floor(before.frame.now), playing: false });
     expect(await page.keys('etcd-1')).toEqual(keys);
-    await page.conductor.play();
+    await page.controller.play();
     await page.run('etcdctl put later 1');
     expect(await page.keys(page.leader ?? '')).toHaveLength(keys.length + 1);
   });
 
   it('without a state, or with a damaged one, is played from its commands, and whether its trace is still the same is told', async () => {
-    const shared = await (await played()).conductor.share();
+    const shared = await (await played()).controller.share();
     const file = shared.file.replace(/("state": ")[^"]{40}/, '$1');
     setEngine('9');
     const other = { type: 'other-engine', made: '8', present: '9' };

@@ -6,19 +6,19 @@
 
 import type { Branch } from '#runtime/run/branches.ts';
 import type { ChunkPool } from '#runtime/past/chunk-pool.ts';
-import { Past } from '#runtime/past/past.ts';
+import { CheckpointCache } from '#runtime/past/past.ts';
 import { replayTo, type Replay, type ReplayEnvironment } from '#runtime/past/replay/replica.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import { equalBytes, type Bytes } from '#base/bytes.ts';
-import { encodePlain, type Plain } from '#base/plain.ts';
+import { encodePlain, type Serializable } from '#base/plain.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 /** Time may be running: the run is played in this thread too. */
-const PACE = { turnMicros: 8_000, restMillis: 16 };
+const SPEED = { turnMicros: 8_000, restMillis: 16 };
 
 /** What was found: the earlier instants, or that this engine plays them otherwise. */
-export type Proof = { readonly type: 'same'; readonly past: Past } | { readonly type: 'other' };
+export type Proof = { readonly type: 'same'; readonly past: CheckpointCache } | { readonly type: 'other' };
 
 export interface OlderSetup {
   /** It was found before that this engine plays otherwise. */
@@ -37,7 +37,7 @@ export class OlderPast {
   /** Nothing before {@link from} can be gone to. */
   isLost: boolean;
   readonly #spec: RunSpec;
-  readonly #past: Past;
+  readonly #past: CheckpointCache;
   #isUnderWay = false;
   #proof: Proof | undefined;
 
@@ -45,7 +45,7 @@ export class OlderPast {
     this.isLost = isPastLost;
     this.from = from;
     this.#spec = spec;
-    this.#past = Past.begin(pool);
+    this.#past = CheckpointCache.begin(pool);
     if (origin === undefined) return;
     this.#past.add(origin);
     this.#past.beginsAt(origin.at);
@@ -72,10 +72,10 @@ export class OlderPast {
     if (this.#isUnderWay || !this.isOpen) return;
     this.#isUnderWay = true;
     try {
-      const replay = { environment, spec: this.#spec, past: this.#past, known: undefined, pace: PACE, isStale };
+      const replay = { environment, spec: this.#spec, past: this.#past, known: undefined, pace: SPEED, isStale };
       const reached = await replayTo(this.from.at, replay);
       if (reached === undefined) return;
-      const isSame = reached.world.traceHash().hash === this.#traceHash(environment);
+      const isSame = reached.sim.traceHash().hash === this.#traceHash(environment);
       this.#proof = isSame ? { type: 'same', past: this.#past } : { type: 'other' };
     } catch {
       this.#proof = { type: 'other' }; // commands that this engine cannot play are no way to what the older one made of them
@@ -87,12 +87,12 @@ export class OlderPast {
 
   /** Of the trace that the run had where it was taken over. */
   #traceHash({ programs }: ReplayEnvironment): string {
-    return World.restore({ spec: this.#spec, programs }, this.from.checkpoint.world).traceHash().hash;
+    return Simulator.restore({ spec: this.#spec, programs }, this.from.checkpoint.world).traceHash().hash;
   }
 }
 
 /** Whether a branch has all up to and with the instant where a run was taken over in common with that run. */
 export function leadsThere({ head, commands }: Branch, { spec, from: { at } }: Pick<OlderSetup, 'spec' | 'from'>): boolean {
-  const until = (all: readonly TimedCommand[]): Bytes => encodePlain(all.filter((each) => each.at <= at) as unknown as Plain); // commands are plain data
+  const until = (all: readonly TimedCommand[]): Bytes => encodePlain(all.filter((each) => each.at <= at) as unknown as Serializable); // commands are plain data
   return head >= at && equalBytes(until(commands), until(spec.commands));
 }

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BRANCHES_MAX, BranchTree, branchesFrom } from '#runtime/run/branches.ts';
 import { ChunkPool } from '#runtime/past/chunk-pool.ts';
-import { PAST_APART_MAX, PAST_COUNT_MAX, PAST_GAP_MAX, PAST_INTERVAL_MICROS, Past } from '#runtime/past/past.ts';
+import { PAST_APART_MAX, PAST_COUNT_MAX, PAST_GAP_MAX, PAST_INTERVAL_MICROS, CheckpointCache } from '#runtime/past/past.ts';
 import { concatBytes, type Bytes } from '#base/bytes.ts';
 import { createPrng } from '#base/prng.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
@@ -42,7 +42,7 @@ describe('the past', () => {
   const checkpoint = (at: number, size: number) => ({ at, view: at, checkpoint: { world: random(at, size), members: [] } });
 
   it('gives the newest checkpoint that is not later', () => {
-    const past = Past.begin(new ChunkPool());
+    const past = CheckpointCache.begin(new ChunkPool());
     for (const at of [10, 30, 20]) past.add(checkpoint(at, 10));
     expect(past.times).toEqual([10, 20, 30]);
     expect(past.nearest(9)).toBeUndefined();
@@ -50,7 +50,7 @@ describe('the past', () => {
   });
 
   it('stays under its limit, and is densest where it is newest', () => {
-    const past = Past.begin(new ChunkPool(), 1_000_000);
+    const past = CheckpointCache.begin(new ChunkPool(), 1_000_000);
     for (let i = 1; i <= 200; i++) past.add(checkpoint(i * PAST_INTERVAL_MICROS, 50_000));
     const { times } = past;
     expect(times.length).toBeGreaterThan(10);
@@ -61,7 +61,7 @@ describe('the past', () => {
   });
 
   it('lets the oldest fall away when the gaps would grow too long, and says from where on it reaches', () => {
-    const past = Past.begin(new ChunkPool(), 60_000);
+    const past = CheckpointCache.begin(new ChunkPool(), 60_000);
     for (let i = 1; i <= 200; i++) past.add(checkpoint(i * PAST_INTERVAL_MICROS, 5_000));
     const { times, floor } = past;
     expect(floor).toBe(times[0]);
@@ -71,14 +71,14 @@ describe('the past', () => {
   });
 
   it('keeps no more than its number of small ones, and forgets none of them before it must', () => {
-    const past = Past.begin(new ChunkPool());
+    const past = CheckpointCache.begin(new ChunkPool());
     for (let i = 1; i <= 2 * PAST_COUNT_MAX; i++) past.add(checkpoint(i * PAST_INTERVAL_MICROS, 10));
     expect(past.times.length).toBe(PAST_COUNT_MAX);
     expect(past.floor).toBe(0);
   });
 
   it('of ten minutes is nowhere more than 5 seconds apart, however near each other its checkpoints were taken', () => {
-    const past = Past.begin(new ChunkPool());
+    const past = CheckpointCache.begin(new ChunkPool());
     const draws = createPrng(1, 'distances');
     for (let at = 0; at <= 600_000_000; at += 250_000 + draws.nextBelow(2_750_000)) past.add(checkpoint(at, 10));
     for (let at = 601_000_000; at <= 660_000_000; at += 250_000) past.add(checkpoint(at, 10));
@@ -89,7 +89,7 @@ describe('the past', () => {
   });
 
   it('never loses the checkpoint that everything begins with', () => {
-    const past = Past.begin(new ChunkPool(), 50_000);
+    const past = CheckpointCache.begin(new ChunkPool(), 50_000);
     past.add(checkpoint(7, 5_000));
     past.beginsAt(7);
     for (let i = 1; i <= 20; i++) past.add(checkpoint(i * PAST_INTERVAL_MICROS, 5_000));
@@ -99,7 +99,7 @@ describe('the past', () => {
 
   it('keeps the parts of what the page remembers that did not change once', () => {
     const pool = new ChunkPool();
-    const past = Past.begin(pool);
+    const past = CheckpointCache.begin(pool);
     const feed = random(1, 20_000);
     for (let i = 1; i <= 10; i++) past.add({ ...checkpoint(i * PAST_INTERVAL_MICROS, 10), view: { feed, safety: i } });
     expect(pool.size).toBeLessThan(25_000);
@@ -108,7 +108,7 @@ describe('the past', () => {
 
   it('shares what two branches have in common, and loses nothing of one with the other', () => {
     const pool = new ChunkPool();
-    const past = Past.begin(pool);
+    const past = CheckpointCache.begin(pool);
     for (const at of [10, 20, 30]) past.add(checkpoint(at, 5000));
     const before = pool.size;
     const fork = past.fork(20);

@@ -35,7 +35,7 @@ interface Kept {
 }
 
 /** Mutable; one for each branch, over one pool for all of them. */
-export class Past {
+export class CheckpointCache {
   readonly #pool: ChunkPool;
   readonly #limit: number;
   #kept: Kept[];
@@ -53,8 +53,8 @@ export class Past {
     this.#floor = floor;
   }
 
-  static begin(pool: ChunkPool, limit = PAST_BYTES_MAX): Past {
-    return new Past(pool, limit, [], 0, new TraceMarks());
+  static begin(pool: ChunkPool, limit = PAST_BYTES_MAX): CheckpointCache {
+    return new CheckpointCache(pool, limit, [], 0, new TraceMarks());
   }
 
   /**
@@ -132,9 +132,9 @@ export class Past {
   }
 
   /** Another branch that has what came up to and with `at` in common with this one. */
-  fork(at: number): Past {
+  fork(at: number): CheckpointCache {
     const common = this.#kept.filter((kept) => kept.at <= at);
-    return new Past(
+    return new CheckpointCache(
       this.#pool,
       this.#limit,
       common.map(({ at: time, pooled, view, blocks }) => ({
@@ -149,7 +149,7 @@ export class Past {
   }
 
   /** Reaches as far back as another one over the same pool, of the same branch: that one is empty afterwards. */
-  reachBack(earlier: Past): void {
+  reachBack(earlier: CheckpointCache): void {
     const first = this.#kept[0]?.at ?? Infinity;
     const more = earlier.#kept.filter((kept) => kept.at < first);
     earlier.#kept = earlier.#kept.filter((kept) => kept.at >= first);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/sealed.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
-import { present } from '#base/assert.ts';
+import { assertDefined } from '#base/assert.ts';
 import { isPlainRecord } from '#base/plain.ts';
 import { OPERATIONS_MAX } from '#protocol/why/operations.ts';
 
@@ -11,23 +11,23 @@ const SECOND = 1_000_000;
 
 async function panelOf(page: Page) {
   const { now, safety } = page.frame;
-  return { now, safety, history: await page.conductor.operations({ from: 0, to: now }) };
+  return { now, safety, history: await page.controller.operations({ from: 0, to: now }) };
 }
 
 /** Runs the lines in a new cluster, then pauses at a whole microsecond. */
 async function after(...lines: readonly string[]): Promise<Page> {
   const page = await new Page(new FakeStorage()).boot();
   await page.run('play new --nodes 3 --seed 7 --enable-v2');
-  await page.conductor.setPace({ type: 'fixed', rate: 10 });
+  await page.controller.setSpeed({ type: 'fixed', rate: 10 });
   for (const line of ['play until leader', ...lines]) await page.run(line, 30 * SECOND);
-  await page.conductor.step('event');
+  await page.controller.step('event');
   await page.until(() => !page.frame.playing, SECOND);
   return page;
 }
 
 async function seek(page: Page, at: number): Promise<Page> {
   let isDone = false;
-  void page.conductor.seek(at).then(() => (isDone = true));
+  void page.controller.seek(at).then(() => (isDone = true));
   await page.until(() => isDone && page.frame.now === at, 30 * SECOND);
   return page;
 }
@@ -67,18 +67,18 @@ describe.each(RUNS)('a run with $name', ({ lines, requests, broken }) => {
     expect(await panelOf(reloaded)).toEqual(live);
     expect(reloaded.tape).toEqual(page.tape);
 
-    const { fragment, file } = await page.conductor.share();
+    const { fragment, file } = await page.controller.share();
     for (const given of [fragment, file])
       expect(await panelOf(await seek(await new Page(new FakeStorage()).boot(given), live.now))).toEqual(live);
 
-    await page.conductor.play();
+    await page.controller.play();
     await page.run('sleep 4');
     expect(await panelOf(await seek(page, live.now))).toEqual(live);
 
     await seek(page, live.now - 5 * SECOND);
-    await page.conductor.play();
+    await page.controller.play();
     await page.until(() => page.frame.now > live.now + SECOND, 30 * SECOND);
-    await page.conductor.execute('second', 'etcdctl put branch 1');
+    await page.controller.execute('second', 'etcdctl put branch 1');
     await page.until(() => page.branches?.length === 2, SECOND);
     expect(await panelOf(await seek(page, live.now))).toEqual(live);
   }, 180_000);
@@ -87,7 +87,7 @@ describe.each(RUNS)('a run with $name', ({ lines, requests, broken }) => {
 it('a checkpoint without the memory of the checks keeps its verdicts and reports when recording began', async () => {
   const page = await after('etcdctl put a 1; sleep 12');
   const { records } = page.storage;
-  const stored = unsealCheckpoint(present(records.get('checkpoint'), 'a checkpoint'), 'checkpoint');
+  const stored = unsealCheckpoint(assertDefined(records.get('checkpoint'), 'a checkpoint'), 'checkpoint');
   const view = isPlainRecord(stored.view) ? { ...stored.view, safetyMemory: undefined } : undefined;
   records.set('checkpoint', sealCheckpoint({ ...stored, view }));
   const { safety, history } = await panelOf(await page.reload());

@@ -11,7 +11,7 @@ import { compareBranches } from '#runtime/past/replay/compare-branches.ts';
 import type { Environment } from '#runtime/workers/environment.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { leadsThere, OlderPast, type OlderSetup, type Proof } from '#runtime/past/older-past.ts';
-import type { Past } from '#runtime/past/past.ts';
+import type { CheckpointCache } from '#runtime/past/past.ts';
 import { PastFiller } from '#runtime/past/replay/filler.ts';
 import { WarmUp } from '#runtime/past/replay/warm-up.ts';
 import { AskedInstant } from '#runtime/past/replay/asked-instant.ts';
@@ -52,7 +52,7 @@ export class TimeTravel {
   readonly whole = new WholeBranch(() => this.looking);
   #replica: LiveRun | undefined;
   /** The past of a shared run that has been opened but not yet looked at. */
-  #unseenPast: Past | undefined;
+  #unseenPast: CheckpointCache | undefined;
   readonly #askedInstant = new AskedInstant();
   #looking = false;
   /** Where the run began: nothing before it ever was. */
@@ -148,7 +148,7 @@ export class TimeTravel {
   }
 
   /** Checkpoints of the present branch. */
-  get past(): Past {
+  get past(): CheckpointCache {
     return this.branches.past;
   }
 
@@ -171,7 +171,7 @@ export class TimeTravel {
     this.#unseenPast = past;
     const whole = await replayTo(head, this.#replay(run, { isStale: () => branches !== this.branches }));
     if (whole === undefined) return undefined;
-    const trace = whole.world.traceHash().hash;
+    const trace = whole.sim.traceHash().hash;
     if (past === this.past && this.whole.recordedHead === head) this.whole.learn(whole, trace);
     return trace;
   }
@@ -181,13 +181,13 @@ export class TimeTravel {
    * @param before the instant before it
    */
   passes(run: LiveRun, before: number): void {
-    const missed = this.past.marks.missed(before, run.played, () => run.world.traceHash().hash);
+    const missed = this.past.marks.missed(before, run.played, () => run.sim.traceHash().hash);
     if (missed !== undefined) this.#onDiffers(`the run played again up to ${missed.at} µs has another trace than it had`);
   }
 
   /** How a run is replayed: on the present branch, from its checkpoints, to its end, if nothing else is said. */
   #replay(run: LiveRun, own: Partial<Replay> = {}): Replay {
-    return { environment: this.#environment, spec: run.world.spec(), past: this.past, known: undefined, isStale: () => false, ...own };
+    return { environment: this.#environment, spec: run.sim.spec(), past: this.past, known: undefined, isStale: () => false, ...own };
   }
 
   /**
@@ -300,7 +300,7 @@ export class TimeTravel {
   /** The present run goes on as `run` from where the replica stood: what it was up to its head is remembered. */
   moved(from: LiveRun, run: LiveRun): void {
     adoptMemory(run, this.whole.memoryOf(from));
-    this.branches.update(from.world.spec().commands, this.whole.headOf(from));
+    this.branches.update(from.sim.spec().commands, this.whole.headOf(from));
     this.whole.keep(from);
     this.leave();
   }
@@ -316,8 +316,8 @@ export class TimeTravel {
   async headOfBranch(run: LiveRun, id: number): Promise<LiveRun | undefined> {
     const branch = this.branches.find(id);
     if (branch === undefined || id === this.branches.current.id) return undefined;
-    this.branches.update(run.world.spec().commands, this.whole.headOf(run));
-    const spec = { ...run.world.spec(), commands: branch.commands };
+    this.branches.update(run.sim.spec().commands, this.whole.headOf(run));
+    const spec = { ...run.sim.spec(), commands: branch.commands };
     return replayTo(branch.head, this.#replay(run, { spec, past: this.branches.pastOf(id) }));
   }
 
@@ -328,14 +328,14 @@ export class TimeTravel {
 
   /** How two branches differ; undefined if one of them is not there, or if something else was asked for meanwhile. */
   async compare(run: LiveRun, a: number, b: number): Promise<BranchComparison | undefined> {
-    this.branches.update(run.world.spec().commands, this.whole.headOf(run));
+    this.branches.update(run.sim.spec().commands, this.whole.headOf(run));
     const [left, right] = [a, b].map((id) => {
       const branch = this.branches.find(id);
       return branch === undefined ? undefined : { ...branch, past: this.branches.pastOf(id) };
     });
     if (left === undefined || right === undefined) return undefined;
     const lookNumber = this.#lookNumber;
-    return compareBranches(this.#environment, run.world.spec(), [left, right], this.#isOver(lookNumber));
+    return compareBranches(this.#environment, run.sim.spec(), [left, right], this.#isOver(lookNumber));
   }
 
   /** The present run `from` is left for another branch: it goes on as `run`, at the head of that. */
@@ -351,7 +351,7 @@ export class TimeTravel {
    * instant; undefined if there is none. `before` are the commands that it had, `at` is where it stands.
    */
   async beforeLastCommand(run: LiveRun): Promise<Undone | undefined> {
-    const spec = run.world.spec();
+    const spec = run.sim.spec();
     const last = spec.commands.findLast((command) => command.at <= run.playhead);
     if (last === undefined || last.at < this.#earliest) return undefined;
     const first = spec.commands.findIndex((command) => command.at === last.at);
@@ -376,7 +376,7 @@ export class TimeTravel {
 
   /** What is stored of the branches. */
   save(run: LiveRun): BranchState {
-    this.branches.update(run.world.spec().commands, this.whole.headOf(run));
+    this.branches.update(run.sim.spec().commands, this.whole.headOf(run));
     return this.branches.save();
   }
 

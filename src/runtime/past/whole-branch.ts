@@ -8,20 +8,20 @@ import type { HistoryBuilder } from '#runtime/feed/diagram.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
 import type { TraceWindow } from '#runtime/why/trace-window.ts';
-import type { TapeItem } from '#protocol/feed.ts';
-import type { History, HistoryQuery } from '#protocol/history.ts';
+import type { TimelineItem } from '#protocol/feed.ts';
+import type { SpaceTimeData, HistoryQuery } from '#protocol/history.ts';
 
 /** Of a branch of which an earlier instant is looked at or played again. */
 interface Recorded {
   readonly head: number;
   /** Hash of the trace there, where it is known. */
   readonly trace?: string | undefined;
-  readonly tape: readonly TapeItem[];
+  readonly tape: readonly TimelineItem[];
   readonly history: HistoryBuilder | undefined;
   readonly window: TraceWindow | undefined;
 }
 
-const NO_HISTORY: History = { since: 0, members: [], clients: [], flights: [], roles: [], lives: [], saves: [], applied: [] };
+const NO_HISTORY: SpaceTimeData = { since: 0, members: [], clients: [], flights: [], roles: [], lives: [], saves: [], applied: [] };
 
 /** Mutable; of the branch that the conductor plays. */
 export class WholeBranch {
@@ -68,12 +68,12 @@ export class WholeBranch {
     const { head = -1, trace } = this.#recorded ?? {};
     if (trace !== undefined && head >= run.played) return { at: head, trace };
     const looked = this.#looking();
-    const { played, playhead, world } = looked !== undefined && looked.played > run.played ? looked : run;
-    return played < 0 ? undefined : { at: Math.max(played, Math.floor(playhead)), trace: world.traceHash().hash };
+    const { played, playhead, sim } = looked !== undefined && looked.played > run.played ? looked : run;
+    return played < 0 ? undefined : { at: Math.max(played, Math.floor(playhead)), trace: sim.traceHash().hash };
   }
 
   /** The tape of the whole branch. */
-  tapeOf(run: LiveRun): readonly TapeItem[] {
+  tapeOf(run: LiveRun): readonly TimelineItem[] {
     const recorded = this.#recorded;
     if (recorded === undefined) return run.tape.items;
     // A run that was given away has played nothing yet: what is looked at knows more than it.
@@ -85,7 +85,7 @@ export class WholeBranch {
    * What happened in a stretch of the branch. Of an instant that is looked at, what its replay passed through is known
    * too: after a reload the run itself remembers little.
    */
-  historyOf(run: LiveRun | undefined, query: HistoryQuery): History {
+  historyOf(run: LiveRun | undefined, query: HistoryQuery): SpaceTimeData {
     const whole = run === undefined ? undefined : this.#historyOf(run).history(query);
     const replayed = this.#looking()?.history.history(query);
     if (whole === undefined) return replayed ?? NO_HISTORY;

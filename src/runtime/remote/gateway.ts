@@ -1,12 +1,12 @@
 /** Requests to one endpoint and their results, independent of the transport (Node or browser). */
 
 import type { ApiError } from '#etcd/api/errors.ts';
-import type { Trouble } from '#protocol/attached.ts';
+import type { RemoteFailure } from '#protocol/attached.ts';
 
 export type GatewayAnswer =
   | { readonly type: 'ok'; readonly text: string }
   /** `code`: gRPC's, where the endpoint said one. */
-  | { readonly type: 'trouble'; readonly kind: Trouble; readonly detail: string; readonly code?: number };
+  | { readonly type: 'trouble'; readonly kind: RemoteFailure; readonly detail: string; readonly code?: number };
 
 /** A failed request. */
 export type GatewayTrouble = Extract<GatewayAnswer, { readonly type: 'trouble' }>;

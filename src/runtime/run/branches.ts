@@ -4,8 +4,8 @@
  */
 
 import * as v from 'valibot';
-import { present } from '#base/assert.ts';
-import type { Plain } from '#base/plain.ts';
+import { assertDefined } from '#base/assert.ts';
+import type { Serializable } from '#base/plain.ts';
 import { validateRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
 
 /**
@@ -73,7 +73,7 @@ const stateSchema = v.object({
 });
 
 /** Branches that were stored with a run; undefined if they cannot be used. */
-export function branchesFrom(stored: Plain, spec: RunSpec): BranchState | undefined {
+export function branchesFrom(stored: Serializable, spec: RunSpec): BranchState | undefined {
   const parsed = v.safeParse(stateSchema, stored);
   if (!parsed.success) return undefined;
   const branches: Branch[] = [];
@@ -105,7 +105,7 @@ export class BranchTree {
   }
 
   get current(): Branch {
-    return present(this.find(this.#current), 'the current branch');
+    return assertDefined(this.find(this.#current), 'the current branch');
   }
 
   get all(): readonly Branch[] {

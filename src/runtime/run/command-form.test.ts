@@ -6,18 +6,18 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { anyWorldCommand } from '#terminal/testing/any-world-command.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import { anySimCommand } from '#terminal/testing/any-world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { runToFile, runToFragment } from '#runtime/share/give-run.ts';
 import { readGivenRun } from '#runtime/share/link.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { runScript } from '#sim/world/script.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 import { simTime } from '#base/brand.ts';
 
 const empty = newRunSpec(7, { ...defaultRunOptions(), nodes: 2 });
@@ -28,25 +28,25 @@ const END_AT = simTime(1_700_000);
  * Whether a command can be done is seen when it is applied once another waits before it: each is recorded, whatever it
  * says.
  */
-const FIRST: WorldCommand = { type: 'heal' };
+const FIRST: SimCommand = { type: 'heal' };
 
-function played(act: (world: World) => void): World {
-  const [world, host] = [World.begin({ spec: empty, programs: PROGRAMS }), createEtcdHost()];
-  playUntil(world, host, ACT_AT);
-  act(world);
-  playUntil(world, host, END_AT);
-  return world;
+function played(act: (sim: Simulator) => void): Simulator {
+  const [sim, host] = [Simulator.begin({ spec: empty, programs: PROGRAMS }), createEtcdHost()];
+  advanceTo(sim, host, ACT_AT);
+  act(sim);
+  advanceTo(sim, host, END_AT);
+  return sim;
 }
 
-const submitted = (commands: readonly WorldCommand[]): World =>
-  played((world) => {
-    for (const command of [FIRST, ...commands]) expect(world.submit(command)).toMatchObject({ type: 'ok' });
+const submitted = (commands: readonly SimCommand[]): Simulator =>
+  played((sim) => {
+    for (const command of [FIRST, ...commands]) expect(sim.submit(command)).toMatchObject({ type: 'ok' });
   });
 
 function replayed(spec: RunSpec): string {
-  const world = World.begin({ spec, programs: PROGRAMS });
-  playUntil(world, createEtcdHost(), END_AT);
-  return world.traceHash().hash;
+  const sim = Simulator.begin({ spec, programs: PROGRAMS });
+  advanceTo(sim, createEtcdHost(), END_AT);
+  return sim.traceHash().hash;
 }
 
 /** The same data with the fields of each object in an order drawn at random, and with fields that say nothing. */
@@ -57,10 +57,10 @@ function shuffled(value: unknown, draw: () => number): unknown {
   return Object.fromEntries(fields.sort((a, b) => a.place - b.place).map(({ field }) => field));
 }
 
-const some = fc.array(anyWorldCommand, { minLength: 1, maxLength: 12 });
+const some = fc.array(anySimCommand, { minLength: 1, maxLength: 12 });
 const places = fc.infiniteStream(fc.nat(1_000_000));
 
-const TYPES: Readonly<Record<WorldCommand['type'], true>> = {
+const TYPES: Readonly<Record<SimCommand['type'], true>> = {
   kill: true,
   crash: true,
   restart: true,
@@ -89,7 +89,7 @@ const TYPES: Readonly<Record<WorldCommand['type'], true>> = {
 
 describe('a command of any type', () => {
   it('is among those that are drawn', () => {
-    const drawn = new Set(fc.sample(anyWorldCommand, { numRuns: 3000, seed: 1 }).map(({ type }) => type));
+    const drawn = new Set(fc.sample(anySimCommand, { numRuns: 3000, seed: 1 }).map(({ type }) => type));
     expect(Object.keys(TYPES).filter((type) => ![...drawn].some((each) => each === type))).toEqual([]);
   });
 
@@ -99,7 +99,7 @@ describe('a command of any type', () => {
         const draw = (): number => Number(stream.next().value);
         const others = commands.map((command) => {
           const extra = command.type === 'start' ? {} : { settled: undefined, comment: 'of nobody' };
-          return shuffled({ ...command, ...extra }, draw) as WorldCommand; // fields of another order and some more
+          return shuffled({ ...command, ...extra }, draw) as SimCommand; // fields of another order and some more
         });
         const [once, again] = [submitted(commands), submitted(others)];
         expect(again.traceHash()).toEqual(once.traceHash());
@@ -115,16 +115,16 @@ describe('a command of any type', () => {
   it('gives the same trace from JSON, from a link and from a scenario file', () => {
     fc.assert(
       fc.property(some, (commands) => {
-        const world = submitted(commands);
-        const { hash } = world.traceHash();
-        for (const given of [readGivenRun(runToFile(world.spec())), readGivenRun(runToFragment(world.spec()))]) {
+        const sim = submitted(commands);
+        const { hash } = sim.traceHash();
+        for (const given of [readGivenRun(runToFile(sim.spec())), readGivenRun(runToFragment(sim.spec()))]) {
           if (given.type === 'error') throw new Error(`${given.where} ${given.message}`);
           expect(replayed(given.run.spec)).toBe(hash);
         }
-        const setup = { text: runScript(world), programs: PROGRAMS, print: () => undefined, output: () => undefined };
+        const setup = { text: runScript(sim), programs: PROGRAMS, print: () => undefined, output: () => undefined };
         const scenario = playScenarioSync(setup, createEtcdHost());
         expect(scenario.failure).toBeUndefined();
-        expect(scenario.world.traceHash().hash).toBe(hash);
+        expect(scenario.sim.traceHash().hash).toBe(hash);
       }),
       { numRuns: 40 },
     );
@@ -132,7 +132,7 @@ describe('a command of any type', () => {
 });
 
 describe('a command outside the limits', () => {
-  const bad: readonly (readonly [WorldCommand, RegExp])[] = [
+  const bad: readonly (readonly [SimCommand, RegExp])[] = [
     [{ type: 'clock', nodes: ['etcd-1'], rate: 1000 }, /^rate: .*<=100 .*1000/],
     [{ type: 'kill', nodes: ['no name'], powerLoss: false }, /^nodes\.0: not a name$/],
     [{ type: 'link', from: 'etcd-1', to: 'etcd-2', both: true, settings: { loss: 2 } }, /^settings\.loss: .*<=1 /],
@@ -144,12 +144,12 @@ describe('a command outside the limits', () => {
   ];
 
   it.each(bad)('is refused in words that name the field, and changes nothing: %o', (command, words) => {
-    const world = played(() => undefined);
-    const before = world.save();
-    const answer = world.submit(command);
+    const sim = played(() => undefined);
+    const before = sim.save();
+    const answer = sim.submit(command);
     expect(answer).toEqual({ type: 'error', message: expect.stringMatching(words) as string });
-    expect(world.spec().commands).toEqual([]);
-    expect(world.save()).toEqual(before);
+    expect(sim.spec().commands).toEqual([]);
+    expect(sim.save()).toEqual(before);
   });
 
   it('is an error of a file that names the command, unknown fields too', () => {

@@ -11,8 +11,8 @@ const SECOND = 1_000_000;
 /** A page at the fastest pace, with a leader. @param readingMicros the more, the oftener it is told something */
 async function atFullSpeed(line?: string, readingMicros = 150): Promise<Page> {
   const page = await new Page(new FakeStorage(), { readingMicros }).boot();
-  if (line !== undefined) await page.conductor.execute('main', line);
-  await page.conductor.setPace({ type: 'fastest' });
+  if (line !== undefined) await page.controller.execute('main', line);
+  await page.controller.setSpeed({ type: 'fastest' });
   await page.until(() => page.leader !== undefined, 8 * SECOND);
   return page;
 }
@@ -44,7 +44,7 @@ async function comesBack({ storage, now, oks: answered }: Moment): Promise<void>
   expect(page.notices).toEqual([expect.objectContaining({ type: 'restored' })]);
   expect(page.frame.now).toBeGreaterThanOrEqual(Math.floor(now));
   expect(await page.isReproducible()).toBe(true);
-  await page.conductor.pause();
+  await page.controller.pause();
   const keys = await page.keys('etcd-1', 'k');
   expect(keys.length).toBeGreaterThanOrEqual(answered);
 }
@@ -57,7 +57,7 @@ describe('a run at the fastest pace', () => {
       60 * SECOND,
     );
     await page.run('play restart all; play until "leader"; play run 2s', 60 * SECOND);
-    await page.conductor.pause();
+    await page.controller.pause();
     expect(await page.isReproducible()).toBe(true);
     expect(oks(page)).toBeGreaterThanOrEqual(40);
   });
@@ -105,9 +105,9 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
     const moments = await momentsOf(page, 'for i in $(seq 1 30); do etcdctl put k$i v$i; done');
     for (const { storage } of moments.filter((_, i) => i % 5 === 0)) {
       const again = await new Page(storage, { readingMicros: 150 }).boot();
-      await again.conductor.setPace({ type: 'fastest' });
+      await again.controller.setSpeed({ type: 'fastest' });
       await again.run('play run 100ms; etcdctl put after all; play run 1s', 30 * SECOND);
-      await again.conductor.pause();
+      await again.controller.pause();
       expect(again.output()).toMatch(/^(OK\n){1,2}$/); // the put that was under way has its terminal again
       expect(await again.isReproducible()).toBe(true);
       expect((await again.reload()).notices).toEqual([expect.objectContaining({ type: 'restored' })]);
@@ -117,20 +117,20 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
   it('has its members in their workers again when the pace changes, time stops, or another instant is lived', async () => {
     const page = await atFullSpeed();
     await page.run('for i in $(seq 1 20); do etcdctl put k$i v$i; done', 20 * SECOND);
-    await page.conductor.setPace({ type: 'fixed', rate: 1 });
+    await page.controller.setSpeed({ type: 'fixed', rate: 1 });
     await page.run('etcdctl put slow 1', 20 * SECOND);
-    await page.conductor.setPace({ type: 'fastest' });
+    await page.controller.setSpeed({ type: 'fastest' });
     await page.run('etcdctl put fast 1', 20 * SECOND);
-    await page.conductor.pause();
-    await page.conductor.step('event');
-    await page.conductor.execute('main', 'play kill etcd-2');
+    await page.controller.pause();
+    await page.controller.step('event');
+    await page.controller.execute('main', 'play kill etcd-2');
     let isThere = false;
-    void page.conductor.seek(page.frame.now - 400_000).then(() => (isThere = true));
+    void page.controller.seek(page.frame.now - 400_000).then(() => (isThere = true));
     await page.until(() => isThere, SECOND);
-    await page.conductor.play();
+    await page.controller.play();
     await page.tab.passUntil(() => false, 200_000);
     await page.run('play run 1s; etcdctl put again 1', 20 * SECOND);
-    await page.conductor.pause();
+    await page.controller.pause();
     expect(page.notices.some((n) => n.type === 'engine-failed')).toBe(false);
     expect(await page.isReproducible()).toBe(true);
     expect((await page.reload()).notices).toEqual([expect.objectContaining({ type: 'restored' })]);
@@ -138,10 +138,10 @@ play kill etcd-4; play wipe etcd-4; play run 200ms`,
 
   it('carries seven members under a thousand puts a second, with a backlog that is bounded', async () => {
     const page = await atFullSpeed('play new --nodes 7 --seed 5');
-    await page.conductor.execute('main', 'play traffic start --clients 10 --rate 1000');
+    await page.controller.execute('main', 'play traffic start --clients 10 --rate 1000');
     const end = page.frame.now + SECOND;
     await page.until(() => page.frame.now > end, 60 * SECOND);
-    await page.conductor.pause();
+    await page.controller.pause();
     expect(page.frame.members.every(({ life, revision }) => life === 'up' && revision > 100)).toBe(true);
     expect((await page.reload()).notices).toEqual([expect.objectContaining({ type: 'restored' })]);
   });

@@ -10,25 +10,25 @@ import { FeedBuilder } from '#runtime/feed/feed.ts';
 import { HistoryBuilder } from '#runtime/feed/diagram.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
 import { MemberDetails } from '#runtime/run/member-details.ts';
-import type { Members } from '#runtime/workers/members.ts';
+import type { WorkerMemberHost } from '#runtime/workers/members.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import { RunFlights } from '#runtime/frame/run-flights.ts';
 import { SafetyWatch, type LogRead, type SavedSafety } from '#runtime/run/safety-watch.ts';
 import { TraceWindow } from '#runtime/why/trace-window.ts';
-import { TapeBuilder, type TapeState } from '#runtime/feed/tape.ts';
+import { TimelineBuilder, type TimelineState } from '#runtime/feed/tape.ts';
 import { nextProcessNumber, Terminals, type NextRun, type Shell } from '#runtime/terminal/terminals.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
-import type { Inspection } from '#etcd/server/contract/step.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { BreakAction } from '#terminal/world-command.ts';
 import { simTime, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { Checkpoint } from '#sim/world/checkpoint.ts';
 import type { BreakAnswer } from '#sim/conditions/waits.ts';
 import type { MemberResult } from '#sim/state/node-host.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 
 /** What a reload brings back besides the members. */
@@ -38,7 +38,7 @@ export interface Resumed extends SavedSafety {
   readonly now: number;
   readonly paused: boolean;
   readonly feedSeq: number;
-  readonly tape: TapeState;
+  readonly tape: TimelineState;
   /** The newest facts that the page has seen, oldest first. */
   readonly feed: readonly FeedItem[];
   /** What was known of the members that do not run. */
@@ -54,7 +54,7 @@ export interface LiveRunSetup {
   readonly spec: RunSpec;
   readonly programs: ProgramRegistry;
   readonly shell: () => Shell;
-  readonly host: Members;
+  readonly host: WorkerMemberHost;
   /** Where the run is kept; undefined for one that is not. */
   readonly store: RunStore | undefined;
   readonly resumed: Resumed | undefined;
@@ -79,10 +79,10 @@ export interface LiveRunSetup {
 
 /** Mutable; owned by the conductor. */
 export class LiveRun {
-  readonly world: World;
-  readonly host: Members;
+  readonly sim: Simulator;
+  readonly host: WorkerMemberHost;
   readonly terminals: Terminals;
-  readonly tape: TapeBuilder;
+  readonly tape: TimelineBuilder;
   readonly feed: FeedBuilder;
   readonly history: HistoryBuilder;
   /** The newest part of its trace, for those who ask why. */
@@ -122,21 +122,21 @@ export class LiveRun {
     this.#onBranched = setup.onBranched;
     this.#onPlayed = setup.onPlayed;
     this.#head = setup.head;
-    this.actorNames = actorNamesOf(() => this.world);
+    this.actorNames = actorNamesOf(() => this.sim);
     this.window = new TraceWindow(this.actorNames);
     this.history = new HistoryBuilder(this.actorNames);
     this.feed = new FeedBuilder(this.actorNames, resumed?.feedSeq ?? 0, resumed?.feed, this.history);
     this.#recent = [...(resumed?.feed ?? [])];
-    this.tape = new TapeBuilder(resumed?.tape);
+    this.tape = new TimelineBuilder(resumed?.tape);
     this.feed.knowLeaders(this.tape.leaders);
     this.flights = new RunFlights(this);
     this.#details = new MemberDetails(this);
-    this.safety = new SafetyWatch(() => this.world, spec.options.profile, resumed);
+    this.safety = new SafetyWatch(() => this.sim, spec.options.profile, resumed);
     const starts = spec.commands.flatMap(({ command }) => (command.type === 'start' ? [command.process] : []));
     this.terminals = new Terminals(
       {
         shell: setup.shell,
-        world: () => this.world,
+        sim: () => this.sim,
         playhead: () => this.playhead,
         ask: (q) => this.ask(q.actor, q.inspection),
         onNewRun: setup.onNewRun,
@@ -146,7 +146,7 @@ export class LiveRun {
       },
       nextProcessNumber(starts),
     );
-    const worldSetup = {
+    const simSetup = {
       spec,
       programs: setup.programs,
       sink: { block: (bytes: Bytes): void => this.#block(bytes) },
@@ -164,7 +164,7 @@ export class LiveRun {
         },
       },
     };
-    this.world = resumed === undefined ? World.begin(worldSetup) : World.restore(worldSetup, resumed.world);
+    this.sim = resumed === undefined ? Simulator.begin(simSetup) : Simulator.restore(simSetup, resumed.world);
     this.#played = resumed?.played ?? -1;
     this.playhead = resumed?.now ?? 0;
     this.paused = resumed?.paused ?? false;
@@ -178,8 +178,8 @@ export class LiveRun {
       if (each instanceof Uint8Array) this.#block(each);
       else this.#violated(each);
     }
-    if (resumed.now > this.world.now) this.world.advanceTo(simTime(resumed.now));
-    for (const client of this.world.core.clients.values()) for (const process of client.processes.keys()) this.terminals.adopt(process);
+    if (resumed.now > this.sim.now) this.sim.advanceTo(simTime(resumed.now));
+    for (const client of this.sim.core.clients.values()) for (const process of client.processes.keys()) this.terminals.adopt(process);
   }
 
   /** Whether a reload comes back to it. */
@@ -223,18 +223,18 @@ export class LiveRun {
   }
 
   /** Plays the next instant; false if it has to wait, or if nothing will ever happen again. */
-  async playInstant(): Promise<boolean> {
-    const next = this.world.nextInstantAt();
+  async runNextStep(): Promise<boolean> {
+    const next = this.sim.nextStepAt();
     if (next === undefined || (await this.gate?.(this)) === true) return false;
     this.lastFacts = 0;
-    const { work } = this.world.collect();
+    const { work } = this.sim.collect();
     await this.#details.beforeKills(work);
     const [first] = work;
     const results =
       first !== undefined && work.length === 1
         ? [await this.host.perform(first)]
         : await Promise.all(work.map((w) => this.host.perform(w)));
-    this.world.complete(results);
+    this.sim.complete(results);
     this.#report(results);
     const before = this.#played;
     this.#played = next;
@@ -243,7 +243,7 @@ export class LiveRun {
     this.#actors = work.map(({ actor }) => actor);
     this.safety.look(
       next,
-      this.#actors.flatMap((actor) => this.world.core.slots[actor - 1] ?? []),
+      this.#actors.flatMap((actor) => this.sim.core.slots[actor - 1] ?? []),
     );
     const logs = this.safety.logsDue(next);
     if (logs.length > 0) await this.#checkLogs(logs);
@@ -257,9 +257,9 @@ export class LiveRun {
 
   /** Lets the world's clock come up to the playhead, so that a command is applied where the page shows the present. */
   catchUp(): void {
-    const next = this.world.nextInstantAt();
+    const next = this.sim.nextStepAt();
     const at = Math.min(Math.floor(this.playhead), next ?? Infinity);
-    if (at > this.world.now) this.world.advanceTo(simTime(at));
+    if (at > this.sim.now) this.sim.advanceTo(simTime(at));
   }
 
   /** Time has passed without an instant: lines that waited for that go on where the page shows the present. */
@@ -272,7 +272,7 @@ export class LiveRun {
   /** Has the store know where the playhead stands: to be called before the page is told. */
   keepPresent(): void {
     this.catchUp();
-    this.#store?.present({ now: Math.max(this.world.now, this.#played), played: this.#played, paused: this.paused });
+    this.#store?.present({ now: Math.max(this.sim.now, this.#played), played: this.#played, paused: this.paused });
   }
 
   /** A failed assertion stops its member; the page gets a report that carries the run. */
@@ -296,9 +296,9 @@ export class LiveRun {
 
   /** Stores the commands that were accepted; gives how many. A branch that they begin is told. */
   keepCommands(): number {
-    const accepted = this.world.commandCount - this.#notedCommands;
+    const accepted = this.sim.commandCount - this.#notedCommands;
     if (accepted === 0) return 0;
-    const { commands } = this.world.spec();
+    const { commands } = this.sim.spec();
     const left = this.#left ?? (this.#played < this.#head() ? commands.slice(0, this.#notedCommands) : undefined);
     this.#store?.commands(commands, this.#left !== undefined);
     this.#notedCommands = commands.length;
@@ -313,19 +313,19 @@ export class LiveRun {
   }
 
   /** Asks a member; undefined if it does not run. */
-  ask(actor: number, question: Inspection): Promise<Plain> {
+  ask(actor: number, question: InspectQuery): Promise<Serializable> {
     return this.host.inspect(actor, question);
   }
 
   /** The whole run at this moment, and what the page remembers of it. */
-  async checkpoint(): Promise<{ readonly checkpoint: Checkpoint; readonly view: Plain }> {
-    const members = await Promise.all(this.world.core.slots.map((slot) => this.host.checkpoint(slot.actor)));
-    const tape = this.tape.save() as unknown as Plain; // plain data; interfaces have no index signature
-    const feed = this.#recent.slice(-RECENT_MAX) as unknown as Plain; // as above
-    const silent = this.world.core.slots.filter((slot) => slot.life !== 'up' && slot.life !== 'frozen').map((slot) => slot.actor);
-    const details = [...this.details].filter(([actor]) => silent.includes(actor)) as unknown as Plain; // as above
+  async checkpoint(): Promise<{ readonly checkpoint: Checkpoint; readonly view: Serializable }> {
+    const members = await Promise.all(this.sim.core.slots.map((slot) => this.host.checkpoint(slot.actor)));
+    const tape = this.tape.save() as unknown as Serializable; // plain data; interfaces have no index signature
+    const feed = this.#recent.slice(-RECENT_MAX) as unknown as Serializable; // as above
+    const silent = this.sim.core.slots.filter((slot) => slot.life !== 'up' && slot.life !== 'frozen').map((slot) => slot.actor);
+    const details = [...this.details].filter(([actor]) => silent.includes(actor)) as unknown as Serializable; // as above
     return {
-      checkpoint: { world: this.world.save(), members },
+      checkpoint: { world: this.sim.save(), members },
       view: { feedSeq: this.feed.seq, tape, feed, details, ...this.safety.save() },
     };
   }

@@ -6,7 +6,7 @@
 import { askDetail } from '#runtime/frame/ask-detail.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
-import type { Slot } from '#sim/state/slot.ts';
+import type { SimMember } from '#sim/state/slot.ts';
 import type { MemberWork } from '#sim/state/node-host.ts';
 
 /** What it needs of the run that it belongs to (live-run.ts). */
@@ -47,8 +47,8 @@ export class MemberDetails {
 
   /** Asks the members of which something changed what the page shows of them. */
   async refresh(): Promise<void> {
-    const { world, feed } = this.#run;
-    const asked = world.core.slots.filter((slot) => {
+    const { sim, feed } = this.#run;
+    const asked = sim.core.slots.filter((slot) => {
       if (slot.life !== 'up' && slot.life !== 'frozen') return false;
       const now = fingerprint(slot, feed.seq);
       const changed = this.#askedAt.get(slot.actor) !== now;
@@ -65,7 +65,7 @@ export class MemberDetails {
 }
 
 /** Changes when a member's log, votes or bookkeeping may have; heartbeats alone change nothing of it. */
-function fingerprint({ incarnation, status }: Slot, facts: number): string {
+function fingerprint({ incarnation, status }: SimMember, facts: number): string {
   if (status === undefined) return '';
   const { role, term, commit, applied, firstIndex, lastIndex, lastTerm, saving } = status;
   const own = [incarnation, role, term, commit, applied, firstIndex, lastIndex, lastTerm, saving].join('/');

@@ -8,7 +8,7 @@ const SECOND = 1_000_000;
 async function after(...lines: readonly string[]): Promise<Page> {
   const page = await new Page(new FakeStorage()).boot();
   await page.run('play new --nodes 3 --seed 7');
-  await page.conductor.setPace({ type: 'fixed', rate: 10 });
+  await page.controller.setSpeed({ type: 'fixed', rate: 10 });
   for (const line of ['play until leader', ...lines]) await page.run(line, 60 * SECOND);
   return page;
 }
@@ -59,6 +59,6 @@ it('checks the clients of a second cluster', async () => {
   // The second cluster loses both acknowledged writes.
   for (const line of ['play kill copy; play wipe copy; play restart copy', `sleep 3; ${put} 3`]) await page.run(line, 60 * SECOND);
   expect(broken(page)).toEqual(expect.arrayContaining(['linearizability', 'one-revision']));
-  const { operations } = await page.conductor.operations({ from: 0, to: Infinity });
+  const { operations } = await page.controller.operations({ from: 0, to: Infinity });
   expect(operations.map(({ member, value }) => `${member} ${value}`)).toEqual(['copy 1', 'copy 2', 'copy 3']);
 });

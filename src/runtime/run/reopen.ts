@@ -9,15 +9,15 @@ import type { Resumed } from '#runtime/run/live-run.ts';
 import { SafetyWatch, type SavedSafety } from '#runtime/run/safety-watch.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import type { StoredRun, TakeOver } from '#runtime/run/stored-run.ts';
-import type { TapeState } from '#runtime/feed/tape.ts';
+import type { TimelineState } from '#runtime/feed/tape.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import { InProcessHost, type MemberKind, type MemberMachine } from '#sim/hosts/in-process-host.ts';
 import type { MemberCheckpoint } from '#sim/state/node-host.ts';
-import { playUntil } from '#sim/hosts/player.ts';
-import { World } from '#sim/world/world.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
+import { Simulator } from '#sim/world/world.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 
@@ -32,21 +32,21 @@ export function replayStored(run: StoredRun, programs: ProgramRegistry, kind: Me
   const { spec, checkpoint, present } = run;
   const view = viewOf(checkpoint?.view);
   const trace: (Bytes | Violation)[] = [];
-  let started: World | undefined = undefined;
+  let started: Simulator | undefined = undefined;
   const safety = new SafetyWatch(() => started, spec.options.profile, checkpoint && { ...view, played: checkpoint.at });
   const setup = { spec, programs, sink: { block: (bytes: Bytes) => void trace.push(bytes) }, listener: safety.listener };
-  const world = checkpoint === undefined ? World.begin(setup) : restoreCheckpoint(setup, checkpoint.checkpoint, host);
-  started = world;
+  const sim = checkpoint === undefined ? Simulator.begin(setup) : restoreCheckpoint(setup, checkpoint.checkpoint, host);
+  started = sim;
   // A checkpoint of an instant that was looked at stands between the last instant that was played and the next.
-  playUntil(world, host, simTime(Math.max(world.now, present.played)), ({ work }) => {
+  advanceTo(sim, host, simTime(Math.max(sim.now, present.played)), ({ work }) => {
     safety.look(
-      world.played,
-      work.flatMap(({ actor }) => world.core.slots[actor - 1] ?? []),
+      sim.played,
+      work.flatMap(({ actor }) => sim.core.slots[actor - 1] ?? []),
     );
-    for (const { actor, question, check } of safety.logsDue(world.played)) check(host.inspect(actor, question));
+    for (const { actor, question, check } of safety.logsDue(sim.played)) check(host.inspect(actor, question));
     trace.push(...safety.take());
   });
-  const { world: bytes, members } = takeCheckpoint(world, host);
+  const { world: bytes, members } = takeCheckpoint(sim, host);
   return {
     resumed: { world: bytes, played: present.played, now: present.now, paused: present.paused, trace, ...view, ...safety.save() },
     members,
@@ -77,20 +77,20 @@ export function replayOlder(
 }
 
 /** What the page remembers; a damaged one costs the tape, not the run. */
-export function viewOf(view: Plain): Pick<Resumed, 'feedSeq' | 'tape' | 'feed' | 'details' | keyof SavedSafety> {
+export function viewOf(view: Serializable): Pick<Resumed, 'feedSeq' | 'tape' | 'feed' | 'details' | keyof SavedSafety> {
   const empty = { feedSeq: 0, tape: { marks: [], bands: [] }, feed: [], details: [], safety: undefined, safetyMemory: undefined };
   if (typeof view !== 'object' || view === null || Array.isArray(view) || view instanceof Uint8Array) return empty;
   const parts = view as {
-    readonly feedSeq?: Plain;
-    readonly tape?: Plain;
-    readonly feed?: Plain;
-    readonly details?: Plain;
-    readonly safety?: Plain;
-    readonly safetyMemory?: Plain;
+    readonly feedSeq?: Serializable;
+    readonly tape?: Serializable;
+    readonly feed?: Serializable;
+    readonly details?: Serializable;
+    readonly safety?: Serializable;
+    readonly safetyMemory?: Serializable;
   }; // an object, as was just seen
   const { feedSeq, tape } = parts;
   if (typeof feedSeq !== 'number' || typeof tape !== 'object' || tape === null || !('marks' in tape) || !('bands' in tape)) return empty;
   const feed: readonly FeedItem[] = Array.isArray(parts.feed) ? parts.feed : []; // this, the tape and the details were written by LiveRun.checkpoint, behind a CRC
   const details: Resumed['details'] = Array.isArray(parts.details) ? parts.details : []; // as above
-  return { feedSeq, tape: tape as unknown as TapeState, feed, details, safety: parts.safety, safetyMemory: parts.safetyMemory }; // as above
+  return { feedSeq, tape: tape as unknown as TimelineState, feed, details, safety: parts.safety, safetyMemory: parts.safetyMemory }; // as above
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { NO_NODE, nodeId, simTime } from '#base/brand.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import { SafetyWatch } from '#runtime/run/safety-watch.ts';
-import { createSlot, type Slot } from '#sim/state/slot.ts';
+import { createSimMember, type SimMember } from '#sim/state/slot.ts';
 import { defaultRunOptions, memberConfigs } from '#sim/run/options.ts';
 
 const status: MemberStatus = {
@@ -26,11 +26,11 @@ const status: MemberStatus = {
   voters: [],
 };
 
-function slots(...statuses: readonly Partial<MemberStatus>[]): Slot[] {
+function slots(...statuses: readonly Partial<MemberStatus>[]): SimMember[] {
   const options = defaultRunOptions();
   return memberConfigs(1, options).flatMap((config, i) => {
     const own = statuses[i];
-    return own === undefined ? [] : [{ ...createSlot(i + 1, config, 1, options), incarnation: 1, status: { ...status, ...own } }];
+    return own === undefined ? [] : [{ ...createSimMember(i + 1, config, 1, options), incarnation: 1, status: { ...status, ...own } }];
   });
 }
 

@@ -8,9 +8,9 @@
  */
 
 import type { Bytes } from '#base/bytes.ts';
-import { asPlain, decodePlain, encodePlain, isPlainRecord, type Plain } from '#base/plain.ts';
+import { asPlain, decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/plain.ts';
 import type { LogAnswer } from '#etcd/server/contract/inspection.ts';
-import type { Inspection } from '#etcd/server/contract/step.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { OperationLog } from '#runtime/feed/operations.ts';
 import { CELLS_MAX } from '#runtime/frame/member-detail.ts';
 import type { SavedBlock, SavedMap } from '#analysis/checker/report/bounded-map.ts';
@@ -18,8 +18,8 @@ import { isRunning } from '#sim/state/world-core.ts';
 import { LiveChecks, type SavedLiveChecks } from '#analysis/checker/live/all.ts';
 import { LogCells, type LogCellView } from '#analysis/checker/raft/log-cells.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import type { World } from '#sim/world/world.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import type { Simulator } from '#sim/world/world.ts';
 import { SAFETY_GROUPS, type SafetyGroup, type SafetyProperty, type SafetyView } from '#protocol/safety.ts';
 import type { Operations } from '#protocol/why/operations.ts';
 
@@ -35,9 +35,9 @@ const MEMORY_FORM = 1;
 /** The parts of a checkpoint's view that belong to the checks. */
 export interface SavedSafety {
   /** The verdicts so far (scoreboard.ts). */
-  readonly safety: Plain;
+  readonly safety: Serializable;
   /** A {@link Memory}. Checkpoints of earlier releases and the state in a run file have none. */
-  readonly safetyMemory: Plain;
+  readonly safetyMemory: Serializable;
 }
 
 interface Memory {
@@ -64,8 +64,8 @@ interface State {
 /** A request to read the end of a member's log. */
 export interface LogRead {
   readonly actor: number;
-  readonly question: Inspection;
-  readonly check: (answer: Plain) => void;
+  readonly question: InspectQuery;
+  readonly check: (answer: Serializable) => void;
 }
 
 /** Mutable; one for each run. */
@@ -73,26 +73,26 @@ export class SafetyWatch {
   readonly operations: OperationLog;
   readonly #checks: LiveChecks;
   readonly #logs: LogCells;
-  readonly #world: () => World | undefined;
+  readonly #sim: () => Simulator | undefined;
   /** The end of each member's log when it was last read. */
   readonly #logEnds = new Map<number, LogEnd>();
   #nextLogsAt = 0;
 
   /** @param from the result of {@link save}, and the virtual µs of its checkpoint */
-  constructor(world: () => World | undefined, profile: string, from?: SavedSafety & { readonly played: number }) {
+  constructor(sim: () => Simulator | undefined, profile: string, from?: SavedSafety & { readonly played: number }) {
     const memory = memoryOf(from?.safetyMemory);
     this.operations = new OperationLog(memory?.operations ?? { since: Math.max(0, from?.played ?? 0), operations: [] });
     this.#checks = new LiveChecks(
-      world,
+      sim,
       profile,
       { keeps: false, clockRateMax: 1 },
       {
-        opened: (operation) => this.operations.opened(operation, world()?.core.slots[operation.member - 1]?.name),
+        opened: (operation) => this.operations.opened(operation, sim()?.core.slots[operation.member - 1]?.name),
         closed: (operation) => this.operations.closed(operation),
         watched: () => undefined,
       },
     );
-    this.#world = world;
+    this.#sim = sim;
     this.#checks.board.load(from?.safety);
     this.#logs = new LogCells(this.#checks.board);
     if (memory === undefined) return;
@@ -146,7 +146,7 @@ export class SafetyWatch {
   }
 
   /** Looks at members that did something at an instant (virtual µs). */
-  look(at: number, slots: readonly Slot[]): void {
+  look(at: number, slots: readonly SimMember[]): void {
     for (const slot of slots) this.#checks.look(at, slot);
   }
 
@@ -154,7 +154,7 @@ export class SafetyWatch {
   logsDue(at: number): readonly LogRead[] {
     if (at < this.#nextLogsAt) return NO_READS;
     this.#nextLogsAt = at + LOG_INTERVAL_MICROS;
-    return (this.#world()?.core.slots ?? []).flatMap((slot): readonly LogRead[] => {
+    return (this.#sim()?.core.slots ?? []).flatMap((slot): readonly LogRead[] => {
       const { actor, name, cluster, incarnation, status } = slot;
       if (status === undefined || !isRunning(slot)) return [];
       const { firstIndex, lastIndex, lastTerm } = status;
@@ -164,7 +164,7 @@ export class SafetyWatch {
       if (hasOnlyGrown && known.lastIndex === lastIndex) return [];
       this.#logEnds.set(actor, { incarnation, lastIndex, lastTerm });
       const from = Math.max(firstIndex, lastIndex - CELLS_MAX + 1, hasOnlyGrown ? known.lastIndex : 0);
-      const check = (answer: Plain): void => {
+      const check = (answer: Serializable): void => {
         const log = answer as unknown as LogAnswer | undefined; // the member's answer to a `log` question
         if (log !== undefined) this.lookAtLog(at, name, cluster?.id ?? '', log.cells);
       };
@@ -175,13 +175,13 @@ export class SafetyWatch {
   /** Looks at the end of a member's log. @param cluster hex */
   lookAtLog(at: number, name: string, cluster: string, cells: readonly LogCellView[]): void {
     // A restored cluster may have the id of the old one.
-    const restores = this.#world()?.core.slots.reduce((sum, slot) => sum + (slot.restores ?? 0), 0) ?? 0;
+    const restores = this.#sim()?.core.slots.reduce((sum, slot) => sum + (slot.restores ?? 0), 0) ?? 0;
     this.#logs.look(at, name, `${cluster} ${restores}`, cells);
   }
 }
 
 const NO_READS: readonly LogRead[] = [];
 
-function memoryOf(saved: Plain): Memory | undefined {
+function memoryOf(saved: Serializable): Memory | undefined {
   return isPlainRecord(saved) && saved['form'] === MEMORY_FORM ? (saved as unknown as Memory) : undefined; // written by save, behind a CRC
 }

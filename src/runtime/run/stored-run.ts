@@ -1,6 +1,6 @@
 /** A run as it comes out of a tab's storage, whichever form it was stored in. */
 
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { BranchState } from '#runtime/run/branches.ts';
 import type { Checkpoint } from '#sim/world/checkpoint.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
@@ -20,7 +20,7 @@ export interface StoredCheckpoint {
   /** The last instant in it. */
   readonly at: number;
   readonly checkpoint: Checkpoint;
-  readonly view: Plain;
+  readonly view: Serializable;
 }
 
 /** An engine went on with a run that another version had played until then. */

@@ -12,7 +12,7 @@ import type { RunHead } from '#runtime/run/run-head.ts';
 import { encodeRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import { LINK_CHARACTERS_MAX, type SharedRun, type ViewOptions } from '#protocol/shared-run.ts';
 
-export interface GivenRun {
+export interface RunExport {
   readonly spec: RunSpec;
   /** Undefined for one of which nothing was played, or that was written down by hand. */
   readonly head: RunHead | undefined;
@@ -31,7 +31,7 @@ export const MARKS = 'marks=';
 export const FILE_MARK = 'etcd-playground run';
 export const FILE_FORM = 1;
 
-type HowGiven = Pick<GivenRun, 'head' | 'view' | 'bookmarks' | 'state'>;
+type HowGiven = Pick<RunExport, 'head' | 'view' | 'bookmarks' | 'state'>;
 const BARE: HowGiven = { head: undefined, view: {} };
 
 /** The fragment of a link, without `#`, however long it gets. */

@@ -4,14 +4,14 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createConductor } from '#runtime/conductor.ts';
-import { runToFile, runToFragment, shareRun, type GivenRun } from '#runtime/share/give-run.ts';
+import { createController } from '#runtime/conductor.ts';
+import { runToFile, runToFragment, shareRun, type RunExport } from '#runtime/share/give-run.ts';
 import { fragmentToRun, readGivenRun } from '#runtime/share/link.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
-import type { Conductor, Notice } from '#protocol/conductor.ts';
+import type { SimController, Notice } from '#protocol/conductor.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { LINK_CHARACTERS_MAX, type ViewOptions } from '#protocol/shared-run.ts';
 
@@ -30,7 +30,7 @@ const spec: RunSpec = {
     },
   ],
 };
-const given: GivenRun = {
+const given: RunExport = {
   spec,
   head: { at: 7 * SECOND, trace: 'ab'.repeat(32) },
   view: { at: '6500000', panel: 'log & "more" = 100%', view: 'space-time' },
@@ -44,7 +44,7 @@ describe('a run that is given away', () => {
   });
 
   it('brings its bookmarks along', () => {
-    const marked: GivenRun = {
+    const marked: RunExport = {
       ...given,
       bookmarks: [
         { at: 1_200_000, name: 'The cut, 50 % …' },
@@ -153,7 +153,7 @@ function replaced(tree: unknown, [first, ...rest]: readonly number[], put: unkno
 
 interface Stand {
   readonly tab: TestTab;
-  readonly conductor: Conductor;
+  readonly controller: SimController;
   readonly notices: Notice[];
   readonly opened: ViewOptions[];
   frame: () => Frame | undefined;
@@ -161,16 +161,16 @@ interface Stand {
 
 async function stand(fragment = ''): Promise<Stand> {
   const tab = new TestTab(new FakeStorage());
-  const conductor = createConductor(tab.environment);
+  const controller = createController(tab.environment);
   const notices: Notice[] = [];
   const opened: ViewOptions[] = [];
   let frame: Frame | undefined;
-  await conductor.boot({ fragment, scope: '' }, (update) => {
+  await controller.boot({ fragment, scope: '' }, (update) => {
     ({ frame } = update);
     notices.push(...update.notices);
     if (update.opened !== undefined) opened.push(update.opened);
   });
-  return { tab, conductor, notices, opened, frame: () => frame };
+  return { tab, controller, notices, opened, frame: () => frame };
 }
 
 /** “Leader killed” as the page of commit f9686a3 gave it away. */
@@ -181,7 +181,7 @@ describe('a link of the first release', () => {
   /** The page with the run, which has played nothing yet. */
   async function lecture(marks = ''): Promise<Page> {
     const page = await new Page(new FakeStorage()).boot(RELEASED_LINK + marks);
-    await page.conductor.seek(1_150_000);
+    await page.controller.seek(1_150_000);
     return page;
   }
   const marksOf = (page: Page): number => page.tape?.filter((item) => item.type === 'mark').length ?? 0;
@@ -190,7 +190,7 @@ describe('a link of the first release', () => {
     const page = await lecture();
     expect(page.frame).toMatchObject({ now: 1_150_000, head: 3_200_000 });
     await page.until(() => page.tape?.some((item) => item.type === 'term' && item.term === 3) ?? false, SECOND);
-    await page.conductor.play();
+    await page.controller.play();
     expect(page.frame.now).toBeGreaterThanOrEqual(1_150_000);
     // An older engine played it: the page says so, and that it comes out the same.
     expect(page.notices).toMatchObject([
@@ -201,8 +201,8 @@ describe('a link of the first release', () => {
 
   it('runs from the start of time too, where that is its instant', async () => {
     const page = await new Page(new FakeStorage()).boot(RELEASED_LINK);
-    await page.conductor.seek(0);
-    await page.conductor.play();
+    await page.controller.seek(0);
+    await page.controller.play();
     await page.until(() => page.leader !== undefined, 30 * SECOND);
     // An older engine played it: the page says so, and that it comes out the same.
     expect(page.notices).toMatchObject([
@@ -213,17 +213,17 @@ describe('a link of the first release', () => {
 
   it('keeps what is known of it, wherever one looks', async () => {
     const page = await lecture();
-    await page.conductor.seek(page.frame.head);
+    await page.controller.seek(page.frame.head);
     const known = marksOf(page);
     expect(known).toBeGreaterThan(3);
-    await page.conductor.seek(0);
+    await page.controller.seek(0);
     expect(marksOf(page)).toBe(known);
   });
 
   it('is given on whole by somebody who has only looked at it', async () => {
     const page = await lecture();
-    const again = async (): Promise<GivenRun> => {
-      const read = readGivenRun((await page.conductor.share({ at: '1150000' })).file);
+    const again = async (): Promise<RunExport> => {
+      const read = readGivenRun((await page.controller.share({ at: '1150000' })).file);
       if (read.type === 'error') throw new Error(read.message);
       return read.run;
     };
@@ -235,8 +235,8 @@ describe('a link of the first release', () => {
 
   it('may have bookmarks by now, which are given on', async () => {
     const page = await lecture('&marks=1200000.Before%20the%20cut');
-    await page.conductor.bookmark(2_000_000, 'After it');
-    const shared = await page.conductor.share();
+    await page.controller.bookmark(2_000_000, 'After it');
+    const shared = await page.controller.share();
     const bookmarks = [
       { at: 1_200_000, name: 'Before the cut' },
       { at: 2_000_000, name: 'After it' },
@@ -250,14 +250,14 @@ describe('opening a run', () => {
     const page = await stand();
     await page.tab.passUntil(() => page.frame()?.headline.type === 'leader', 10 * SECOND);
     const before = page.frame()?.run;
-    expect(await page.conductor.openRun(runToFile(spec).replace('kill', 'kiss'))).toMatchObject({ type: 'error', where: /commands\.0/ });
+    expect(await page.controller.openRun(runToFile(spec).replace('kill', 'kiss'))).toMatchObject({ type: 'error', where: /commands\.0/ });
     expect(page.frame()?.run).toEqual(before);
     expect(page.frame()?.headline.type).toBe('leader');
   });
 
   it('plays it from its beginning, in memory, and tells how it was looked at', async () => {
     const page = await stand();
-    expect(await page.conductor.openRun(runToFile(spec, { head: undefined, view: { at: '5' } }))).toEqual({ type: 'ok' });
+    expect(await page.controller.openRun(runToFile(spec, { head: undefined, view: { at: '5' } }))).toEqual({ type: 'ok' });
     expect(page.frame()?.run).toMatchObject({ nodes: 5, seed: 42, storage: 'memory' });
     expect(page.opened).toEqual([{ at: '5' }]);
   });
@@ -265,13 +265,13 @@ describe('opening a run', () => {
   /** A run of this engine that played a little, as a file. */
   async function played(): Promise<string> {
     const page = await stand();
-    await page.conductor.newRun({ seed: 9 });
+    await page.controller.newRun({ seed: 9 });
     await page.tab.passUntil(() => page.frame()?.headline.type === 'leader', 10 * SECOND);
-    return (await page.conductor.share()).file;
+    return (await page.controller.share()).file;
   }
   const told = async (file: string): Promise<readonly Notice[]> => {
     const page = await stand();
-    await page.conductor.openRun(file);
+    await page.controller.openRun(file);
     await page.tab.passUntil(() => page.notices.some((notice) => notice.type === 'trace-compared'), 2 * SECOND);
     return page.notices;
   };

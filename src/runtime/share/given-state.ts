@@ -6,7 +6,7 @@
 
 import { deflateSync } from 'fflate';
 import { fromBase64url, toBase64url } from '#runtime/share/base64url.ts';
-import type { GivenRun } from '#runtime/share/give-run.ts';
+import type { RunExport } from '#runtime/share/give-run.ts';
 import { inflate } from '#runtime/share/inflate.ts';
 import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/sealed.ts';
 import type { StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
@@ -36,7 +36,7 @@ function stateFromText(text: string): StoredCheckpoint | undefined {
 /**
  * A run that was given away with its state, as if it had been stored here; undefined if it has none that can be used.
  */
-export function givenAsStored({ spec, head, state }: GivenRun): StoredRun | undefined {
+export function givenAsStored({ spec, head, state }: RunExport): StoredRun | undefined {
   const kept = state === undefined ? undefined : stateFromText(state);
   if (kept === undefined || head === undefined || kept.at > head.at) return undefined;
   const present = { now: head.at, played: kept.at, paused: true };

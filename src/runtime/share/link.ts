@@ -7,7 +7,7 @@ import { profileOf } from '#base/profile.ts';
 import { bookmarksFromText, checkBookmarks } from '#runtime/share/given-bookmarks.ts';
 import { fromBase64url } from '#runtime/share/base64url.ts';
 import { FILE_CHARACTERS_MAX } from '#runtime/share/file-size.ts';
-import { FILE_FORM, FILE_MARK, HEAD, MARKS, PREFIX, VIEW, type GivenRun } from '#runtime/share/give-run.ts';
+import { FILE_FORM, FILE_MARK, HEAD, MARKS, PREFIX, VIEW, type RunExport } from '#runtime/share/give-run.ts';
 import { inflate } from '#runtime/share/inflate.ts';
 import { lineOfPath } from '#runtime/share/json-lines.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
@@ -17,7 +17,7 @@ import { VIEW_ENTRIES_MAX, VIEW_VALUE_MAX, type ViewOptions } from '#protocol/sh
 
 /** `where` is a path into the run, in a file with its line; empty for the whole. */
 export type GivenRunResult =
-  | { readonly type: 'ok'; readonly run: GivenRun }
+  | { readonly type: 'ok'; readonly run: RunExport }
   | { readonly type: 'error'; readonly where: string; readonly message: string };
 
 /** Marks the file of a trace, which carries the run that made it. */

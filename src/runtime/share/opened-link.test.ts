@@ -9,24 +9,24 @@ const SECOND = 1_000_000;
 async function openLinkAfter(line: string): Promise<Page> {
   const sharer = await new Page(new FakeStorage()).boot();
   await sharer.run('play new --nodes 3 --seed 7');
-  await sharer.conductor.setPace({ type: 'fixed', rate: 10 });
+  await sharer.controller.setSpeed({ type: 'fixed', rate: 10 });
   await sharer.run(line, 60 * SECOND);
-  await sharer.conductor.step('event');
+  await sharer.controller.step('event');
   await sharer.until(() => !sharer.frame.playing, SECOND);
   const { now } = sharer.frame;
 
-  const page = await new Page(new FakeStorage()).boot((await sharer.conductor.share()).fragment);
-  await page.conductor.pause();
+  const page = await new Page(new FakeStorage()).boot((await sharer.controller.share()).fragment);
+  await page.controller.pause();
   await page.until(() => (page.tape?.length ?? 0) === sharer.tape?.length, 60 * SECOND);
   let isDone = false;
-  void page.conductor.seek(now).then(() => (isDone = true));
+  void page.controller.seek(now).then(() => (isDone = true));
   await page.until(() => isDone && page.frame.now === now, 60 * SECOND);
   return page;
 }
 
 it('shows the history from the start, even if the verification has already added checkpoints', async () => {
   const page = await openLinkAfter('play until leader; etcdctl put a 1; sleep 7');
-  const { flights } = await page.conductor.history({ from: 0, to: page.frame.now, heartbeats: false });
+  const { flights } = await page.controller.history({ from: 0, to: page.frame.now, heartbeats: false });
   expect(flights.some(({ sentAt }) => sentAt < SECOND)).toBe(true);
 });
 
@@ -34,7 +34,7 @@ it('extends the timeline when stepping past the end of the shared run', async ()
   const page = await openLinkAfter('sleep 0.1');
   for (let taken = 0; taken < 8; taken++) {
     const { frames } = page;
-    await page.conductor.step('state');
+    await page.controller.step('state');
     await page.until(() => page.frames > frames, SECOND);
   }
   expect(page.leader).toBeDefined();
@@ -44,9 +44,9 @@ it('extends the timeline when stepping past the end of the shared run', async ()
 it('does not play a paused link while it waits for the seek', async () => {
   const sharer = await new Page(new FakeStorage()).boot();
   await sharer.run('sleep 0.1');
-  await sharer.conductor.step('event');
+  await sharer.controller.step('event');
   await sharer.until(() => !sharer.frame.playing, SECOND);
-  const { fragment } = await sharer.conductor.share({ at: String(sharer.frame.now), time: 'stands' });
+  const { fragment } = await sharer.controller.share({ at: String(sharer.frame.now), time: 'stands' });
 
   const page = await new Page(new FakeStorage()).boot(fragment);
   expect(page.frame).toMatchObject({ playing: false, now: 0 });

@@ -40,7 +40,7 @@ const ROOT = 'etcdctl --user root:secret';
 async function answer(page: Page, line: string): Promise<string> {
   const before = page.output('second').length;
   const ended = page.exits('second').length;
-  await page.conductor.execute('second', line);
+  await page.controller.execute('second', line);
   await page.until(() => page.exits('second').length > ended, 60 * SECOND);
   return page.output('second').slice(before);
 }
@@ -59,7 +59,7 @@ describe.each(ENGINES)('what the first released page stored, met by $engine', ({
     expect(page.frame).toMatchObject({ now: 460_105_000, playing: false });
     expect(page.branches).toMatchObject([{ head: 379_610_000 }, { forkedAt: 366_501_000, current: true }]);
     expect(page.bookmarks).toMatchObject([{ name: 'Bookmark 1', at: 334_100_000, here: true }]);
-    await page.conductor.play();
+    await page.controller.play();
     const keys = (await answer(page, `${ROOT} get "" --prefix --keys-only | grep .`)).trim().split('\n');
     expect(keys).toHaveLength(32); // key/1 to key/30 without the deleted one, after, branch and session
     expect(await answer(page, `${ROOT} get key/7 --print-value-only`)).toBe('changed\n');
@@ -83,7 +83,7 @@ describe.each(ENGINES)('what the first released page stored, met by $engine', ({
     const page = await reopen('divided');
     expect(page.frame.now).toBe(161_300_000);
     expect(page.frame.members.map(({ name, life }) => [name, life]).at(-1)).toEqual(['etcd-5', 'dead']);
-    await page.conductor.play();
+    await page.controller.play();
     const status = await answer(page, 'play status');
     for (const fault of ['partition', 'disk', 'clock']) expect(status).toContain(fault);
     await answer(page, 'play heal --all; play restart etcd-5; play until "leader" --within 30s');

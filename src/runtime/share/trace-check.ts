@@ -5,8 +5,8 @@
 
 import { ChunkPool } from '#runtime/past/chunk-pool.ts';
 import { HeadlessRun, type HeadlessSetup } from '#runtime/past/replay/headless-run.ts';
-import { Past } from '#runtime/past/past.ts';
-import type { GivenRun } from '#runtime/share/give-run.ts';
+import { CheckpointCache } from '#runtime/past/past.ts';
+import type { RunExport } from '#runtime/share/give-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 import type { Notice } from '#protocol/conductor.ts';
@@ -17,8 +17,8 @@ export async function traceHashAt(
   spec: RunSpec,
   how: Pick<HeadlessSetup, 'environment' | 'isStale'>,
 ): Promise<string | undefined> {
-  const run = new HeadlessRun(at, { ...how, spec, past: Past.begin(new ChunkPool()) });
-  return (await run.playTo(at)) ? run.world.traceHash().hash : undefined;
+  const run = new HeadlessRun(at, { ...how, spec, past: CheckpointCache.begin(new ChunkPool()) });
+  return (await run.playTo(at)) ? run.sim.traceHash().hash : undefined;
 }
 
 /**
@@ -28,7 +28,7 @@ export async function traceHashAt(
  * undefined if there is nothing to tell
  */
 export async function compareGiven(
-  { head, spec: { engine: made } }: GivenRun,
+  { head, spec: { engine: made } }: RunExport,
   replay: (at: number) => Promise<string | undefined>,
 ): Promise<Notice | undefined> {
   if (head === undefined) return undefined;

@@ -12,9 +12,9 @@ import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { ReplayEnvironment } from '#runtime/past/replay/replica.ts';
 import { FILE_CHARACTERS_MAX, requireReadable } from '#runtime/share/file-size.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
-import { playInstant } from '#sim/hosts/player.ts';
+import { runNextStep } from '#sim/hosts/player.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 
 /** Events in one file, the newest: a longer trace would not be opened by anything. */
@@ -89,19 +89,19 @@ class Kept {
 export async function traceJson(environment: ReplayEnvironment, spec: RunSpec, at: number): Promise<string> {
   const kept = new Kept();
   const run: RunSpec = { ...spec, commands: spec.commands.filter((command) => command.at <= at) };
-  const world = World.begin({ spec: run, programs: environment.programs, sink: { block: (bytes) => kept.add(bytes) } });
+  const sim = Simulator.begin({ spec: run, programs: environment.programs, sink: { block: (bytes) => kept.add(bytes) } });
   const host = new InProcessHost(environment.memberKind);
   const until: SimTime = simTime(at);
   let turn = environment.now();
-  for (let next = world.nextInstantAt(); next !== undefined && next <= until; next = world.nextInstantAt()) {
-    playInstant(world, host);
+  for (let next = sim.nextStepAt(); next !== undefined && next <= until; next = sim.nextStepAt()) {
+    runNextStep(sim, host);
     if (environment.now() - turn <= TURN_MICROS) continue;
     await new Promise<void>((resolve) => environment.after(0, resolve));
     turn = environment.now();
   }
   const lines = kept.events().map((event) => JSON.stringify(openedUp(event), toJson));
   const head = (omitted: number): string =>
-    `${JSON.stringify({ 'etcd-playground trace': 1, run, at, traceHash: world.traceHash().hash, omitted }).slice(0, -1)},"events":[\n`;
+    `${JSON.stringify({ 'etcd-playground trace': 1, run, at, traceHash: sim.traceHash().hash, omitted }).slice(0, -1)},"events":[\n`;
   // Leaves out the oldest events until the file is small enough to be opened again.
   let room = FILE_CHARACTERS_MAX - head(Number.MAX_SAFE_INTEGER).length - END.length;
   const first = 1 + lines.findLastIndex((line) => (room -= line.length + SEPARATOR.length) < 0);

@@ -15,7 +15,7 @@ const KEYS_MAX = 500;
 
 /** @param terminal whose folder relative paths mean */
 export function completionFacts(run: ReadableRun, terminal: string): CompletionFacts {
-  const { core } = run.world;
+  const { core } = run.sim;
   const alive = core.slots.find((slot) => slot.life === 'up');
   return {
     programs: Object.keys(core.programs).filter((name) => /^[a-z]/.test(name)),

@@ -15,7 +15,7 @@ import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import type { readsInput } from '#sim/shell/standard-input.ts';
 import type { Run, SessionSetting, ShellSession } from '#sim/shell/session.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 import type { TerminalEvent } from '#protocol/conductor.ts';
 
 /** etcdctl's own. */
@@ -117,7 +117,7 @@ export class Terminals {
     return [...this.#terminals.values()].flatMap(({ session, foreground }) =>
       foreground?.adopted === undefined
         ? session.waits().flatMap(({ wait }) => (wait.type === 'applied' ? [] : [wait]))
-        : [adoptedWait(foreground.adopted, this.#setup.world)],
+        : [adoptedWait(foreground.adopted, this.#setup.sim)],
     );
   }
 
@@ -180,7 +180,7 @@ export class Terminals {
       terminal.partial = '';
       this.#end(terminal, INTERRUPTED);
     }
-    if (adopted !== undefined) this.#setup.world().submit({ type: 'signal', process: adopted, signal: 'INT' });
+    if (adopted !== undefined) this.#setup.sim().submit({ type: 'signal', process: adopted, signal: 'INT' });
     if (run === undefined) return;
     terminal.session.signal(run, 'INT');
     this.#settle(terminal);
@@ -195,11 +195,11 @@ export class Terminals {
       return;
     }
     // After Ctrl-D nobody reads any more but the shell.
-    if (run?.stdin.isEnded === true || (adopted !== undefined && !this.#setup.shell().readsInput(this.#setup.world().core, adopted)))
+    if (run?.stdin.isEnded === true || (adopted !== undefined && !this.#setup.shell().readsInput(this.#setup.sim().core, adopted)))
       terminal.queue.push(...linesOf(text));
     else if (run !== undefined) terminal.session.input(run, text, end);
     else if (adopted !== undefined) {
-      const result = this.#setup.world().submit({ type: 'stdin', process: adopted, data: text, end });
+      const result = this.#setup.sim().submit({ type: 'stdin', process: adopted, data: text, end });
       if (result.type === 'error') this.#say(name, true, `${result.message}\n`);
     }
     this.#settle(terminal);
@@ -247,8 +247,8 @@ export class Terminals {
     if (known !== undefined) return known;
     if (this.#terminals.size >= TERMINALS_MAX) return undefined;
     const session = this.#setup.shell().open({
-      world: this.#setup.world,
-      now: () => this.#setup.world().now,
+      sim: this.#setup.sim,
+      now: () => this.#setup.sim().now,
       client: TERMINAL_CLIENT,
       nextProcess: () => `${name}/${this.#nextProcess++}`,
       columns: COLUMNS,
@@ -256,7 +256,7 @@ export class Terminals {
       interactive: true,
       violations: this.#setup.violations,
       isFromDisks: this.#setup.isFromDisks,
-      programs: Object.keys(this.#setup.world().core.programs),
+      programs: Object.keys(this.#setup.sim().core.programs),
     });
     const terminal: Terminal = {
       name,
@@ -294,7 +294,7 @@ export class Terminals {
   /** Shows the prompt again when the line has ended, and begins the next that waits. */
   #settle(terminal: Terminal): void {
     const { run, adopted } = terminal.foreground ?? {};
-    const adoptedEnd = adopted === undefined ? undefined : this.#setup.world().core.exits.get(adopted);
+    const adoptedEnd = adopted === undefined ? undefined : this.#setup.sim().core.exits.get(adopted);
     const code = run?.task.done === true ? run.task.code : adoptedEnd?.code;
     if (code === undefined) return;
     this.#end(terminal, code);
@@ -338,7 +338,7 @@ export class Terminals {
 
   /** Plays a scenario file beside the present run. A text says why it cannot be played. */
   #load(terminal: Terminal, { file, text }: Extract<JobWait, { readonly type: 'load' }>): NextRun | string {
-    const loaded = this.#setup.shell().loadScenario(file, text, this.#setup.world().core.programs);
+    const loaded = this.#setup.shell().loadScenario(file, text, this.#setup.sim().core.programs);
     if (loaded.type === 'error') return loaded.message;
     this.#say(terminal.name, false, loaded.printed);
     return { type: 'spec', spec: loaded.spec };
@@ -347,7 +347,7 @@ export class Terminals {
   #end(terminal: Terminal, code: number): void {
     terminal.foreground = undefined;
     this.#events.push({ type: 'exit', terminal: terminal.name, code });
-    const prompt = promptOf(terminal.session, this.#setup.world());
+    const prompt = promptOf(terminal.session, this.#setup.sim());
     if (prompt === terminal.prompt) return;
     terminal.prompt = prompt;
     this.#events.push({ type: 'prompt', terminal: terminal.name, text: prompt });
@@ -382,19 +382,19 @@ function linesOf(text: string): readonly string[] {
 }
 
 /** Says where etcdctl talks to, and the folder when it is not the first. */
-function promptOf(session: ShellSession, world: World): string {
+function promptOf(session: ShellSession, sim: Simulator): string {
   const endpoints = (session.variable('ETCDCTL_ENDPOINTS') ?? session.variable('ETCDCTL_ENDPOINT') ?? DEFAULT_ENDPOINT).split(',');
   const [first = ''] = endpoints;
   const actor = memberAt(
-    world.core.slots.map(({ actor: number, config, startedAs }) => ({ actor: number, config, startedAs })),
+    sim.core.slots.map(({ actor: number, config, startedAs }) => ({ actor: number, config, startedAs })),
     first,
   );
-  const where = endpoints.length > 1 ? `${endpoints.length} endpoints` : (world.core.slots[actor - 1]?.name ?? first);
+  const where = endpoints.length > 1 ? `${endpoints.length} endpoints` : (sim.core.slots[actor - 1]?.name ?? first);
   return session.folder === HOME ? `${where} $` : `${where} ${session.folder} $`;
 }
 
-function adoptedWait(process: string, world: () => World): JobWait {
-  return { type: 'process', process, isReady: () => world().core.exits.has(process) };
+function adoptedWait(process: string, sim: () => Simulator): JobWait {
+  return { type: 'process', process, isReady: () => sim().core.exits.has(process) };
 }
 
 /** The number after those of all processes in a run's commands: new ones are named from there. */

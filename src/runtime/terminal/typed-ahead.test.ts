@@ -18,22 +18,22 @@ describe('what is typed while a line runs', () => {
     ['sleep 1; etcdctl get nothing', 'after\n'],
   ])('is the next line after %s', async (line, said) => {
     const page = await withLeader();
-    await page.conductor.execute('main', line);
-    await page.conductor.input('main', 'echo after\n', false);
+    await page.controller.execute('main', line);
+    await page.controller.input('main', 'echo after\n', false);
     await page.until(() => page.exits().length === 2, 10 * SECOND);
     expect(page.output().replace(/,"reason":""/, '')).toBe(said);
   });
 
   it('is for the program that reads it, and what that leaves is the next line', async () => {
     const page = await withLeader();
-    await page.conductor.execute('main', 'etcdctl user add anna');
-    for (const text of ['secret\n', 'secret\n', 'echo after\n']) await page.conductor.input('main', text, false);
+    await page.controller.execute('main', 'etcdctl user add anna');
+    for (const text of ['secret\n', 'secret\n', 'echo after\n']) await page.controller.input('main', text, false);
     await page.until(() => page.exits().length === 2, 10 * SECOND);
     expect(page.output()).toMatch(/User anna created\nafter\n$/);
-    await page.conductor.execute('main', 'etcdctl put b');
-    await page.conductor.input('main', 'typed', false);
-    await page.conductor.input('main', '', true);
-    await page.conductor.input('main', 'etcdctl get b --print-value-only\n', false);
+    await page.controller.execute('main', 'etcdctl put b');
+    await page.controller.input('main', 'typed', false);
+    await page.controller.input('main', '', true);
+    await page.controller.input('main', 'etcdctl get b --print-value-only\n', false);
     await page.until(() => page.exits().length === 4, 10 * SECOND);
     expect(page.output()).toMatch(/OK\ntyped\n$/);
     expect(await page.isReproducible()).toBe(true);
@@ -41,15 +41,15 @@ describe('what is typed while a line runs', () => {
 
   it('is a line where the page takes for running what a run before this one had', async () => {
     const page = await withLeader();
-    await page.conductor.input('main', 'echo after\n', false);
+    await page.controller.input('main', 'echo after\n', false);
     await page.until(() => page.exits().length === 1, SECOND);
     expect(page.output()).toBe('after\n');
   });
 
   it('goes on in the new cluster when the line was for one', async () => {
     const page = await withLeader();
-    await page.conductor.execute('main', 'sleep 1; play new --nodes 1 --seed 5');
-    await page.conductor.input('main', 'echo after\n', false);
+    await page.controller.execute('main', 'sleep 1; play new --nodes 1 --seed 5');
+    await page.controller.input('main', 'echo after\n', false);
     await page.until(() => page.frame.run.seed === 5 && page.exits().length >= 2, 10 * SECOND);
     expect(page.output()).toBe('after\n');
   });

@@ -1,16 +1,16 @@
 /** Whether what a line of a shell waits for is there, and what it is told then. Asked after each instant. */
 
 import type { BreakAction } from '#terminal/world-command.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { Question } from '#sim/conditions/answers.ts';
 import type { BreakAnswer, JobWait } from '#sim/conditions/waits.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 export interface WaitSources {
-  readonly world: () => World;
+  readonly sim: () => Simulator;
   /** Virtual µs up to which time has passed on the page: at or after the world's own. */
   readonly playhead: () => number;
-  readonly ask: (question: Question) => Promise<Plain>;
+  readonly ask: (question: Question) => Promise<Serializable>;
   /** A line is about breakpoints. */
   readonly onBreak: (action: BreakAction) => Promise<BreakAnswer>;
 }
@@ -23,7 +23,7 @@ export async function answerTo(
   wait: Exclude<JobWait, { readonly type: 'new' | 'load' }>,
   sources: WaitSources,
   hasPlayed: boolean,
-): Promise<{ readonly answer: Plain } | undefined> {
+): Promise<{ readonly answer: Serializable } | undefined> {
   const over = { answer: true };
   switch (wait.type) {
     case 'applied':
@@ -43,14 +43,14 @@ export async function answerTo(
   }
 }
 
-function hasPassed(at: number, { world, playhead }: WaitSources): boolean {
-  const next = world().nextInstantAt();
+function hasPassed(at: number, { sim, playhead }: WaitSources): boolean {
+  const next = sim().nextStepAt();
   return playhead() >= at && (next === undefined || next > at);
 }
 
-async function holds({ condition }: Extract<JobWait, { readonly type: 'condition' }>, { world, ask }: WaitSources): Promise<boolean> {
+async function holds({ condition }: Extract<JobWait, { readonly type: 'condition' }>, { sim, ask }: WaitSources): Promise<boolean> {
   condition.played(undefined);
-  const asked = world();
+  const asked = sim();
   for (;;) {
     const look = condition.look(asked);
     if (look.type === 'value') return look.holds;

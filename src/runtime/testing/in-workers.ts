@@ -3,13 +3,13 @@
  * conductor's thread.
  */
 
-import type { Members } from '#runtime/workers/members.ts';
-import type { NodeHost } from '#sim/state/node-host.ts';
+import type { WorkerMemberHost } from '#runtime/workers/members.ts';
+import type { MemberHost } from '#sim/state/node-host.ts';
 
 const TRIES_MAX = 2000;
 
 /** @param rest lets workers load */
-export function inWorkers(members: Members, rest: () => Promise<void>): NodeHost {
+export function inWorkers(members: WorkerMemberHost, rest: () => Promise<void>): MemberHost {
   let settling: Promise<void> | undefined;
   const settle = async (): Promise<void> => {
     for (let n = 0; !(await members.spread()); n++) {

@@ -2,32 +2,32 @@
 
 import { CheckpointSpacing } from '#runtime/past/checkpoint-spacing.ts';
 import { ChunkPool } from '#runtime/past/chunk-pool.ts';
-import { Past } from '#runtime/past/past.ts';
+import { CheckpointCache } from '#runtime/past/past.ts';
 import type { Replay } from '#runtime/past/replay/replica.ts';
 import { AskedInstant } from '#runtime/past/replay/asked-instant.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
 import { LiveRun } from '#runtime/run/live-run.ts';
-import { Members } from '#runtime/workers/members.ts';
-import { inquiryOf, type Inquiry } from '#runtime/why/inquiry.ts';
+import { WorkerMemberHost } from '#runtime/workers/members.ts';
+import { inquiryOf, type ExplainContext } from '#runtime/why/inquiry.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import type { FeedFact, FeedItem } from '#protocol/feed.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 
 /** Instants that one wait may take. */
-const INSTANTS_MAX = 200_000;
+const STEPS_MAX = 200_000;
 
 const ENVIRONMENT = { now: () => 0, after: () => () => undefined, programs: LOAD_PROGRAMS, shell: () => SHELL, memberKind: ETCD_KIND };
 
 /** Mutable. */
-export class LiveLab {
+export class LiveRunFixture {
   readonly run: LiveRun;
   readonly items: FeedItem[] = [];
-  readonly past = Past.begin(new ChunkPool());
+  readonly past = CheckpointCache.begin(new ChunkPool());
   /** Hears of each instant that was played. */
-  onInstant: ((run: LiveRun) => void) | undefined;
+  onStep: ((run: LiveRun) => void) | undefined;
   readonly #spacing: CheckpointSpacing;
   readonly #askedInstant = new AskedInstant();
   readonly #shownInstant = new AskedInstant();
@@ -39,7 +39,7 @@ export class LiveLab {
       spec: { ...newRunSpec(seed, { ...defaultRunOptions(), ...options }), commands },
       programs: LOAD_PROGRAMS,
       shell: () => SHELL,
-      host: new Members(ENVIRONMENT),
+      host: new WorkerMemberHost(ENVIRONMENT),
       store: undefined,
       resumed: undefined,
       onNewRun: nothing,
@@ -54,12 +54,12 @@ export class LiveLab {
   }
 
   /** What is asked about the present. */
-  get inquiry(): Inquiry {
+  get inquiry(): ExplainContext {
     return inquiryOf(this.run, this.run.window, (at) => this.recall(at));
   }
 
   /** What is asked while an earlier instant is looked at; what was looked at before is played on, if that is nearer. */
-  async lookingBack(at: number): Promise<Inquiry | undefined> {
+  async lookingBack(at: number): Promise<ExplainContext | undefined> {
     const shown = await this.#shownInstant.at(at, this.#replay);
     return shown && inquiryOf(shown, this.run.window, (earlier) => this.recall(earlier));
   }
@@ -70,11 +70,11 @@ export class LiveLab {
   }
 
   get #replay(): Replay {
-    return { environment: ENVIRONMENT, spec: this.run.world.spec(), past: this.past, known: undefined, isStale: () => false };
+    return { environment: ENVIRONMENT, spec: this.run.sim.spec(), past: this.past, known: undefined, isStale: () => false };
   }
 
-  slot(name: string): Slot {
-    const slot = this.run.world.core.slots.find((each) => each.name === name);
+  slot(name: string): SimMember {
+    const slot = this.run.sim.core.slots.find((each) => each.name === name);
     if (slot === undefined) throw new Error(`no member ${name}`);
     return slot;
   }
@@ -87,9 +87,9 @@ export class LiveLab {
 
   async until(holds: () => boolean): Promise<void> {
     for (let n = 0; !holds(); n++) {
-      if (n > INSTANTS_MAX || !(await this.run.playInstant())) throw new Error(`it did not come to pass by ${this.run.played} µs`);
+      if (n > STEPS_MAX || !(await this.run.runNextStep())) throw new Error(`it did not come to pass by ${this.run.played} µs`);
       this.items.push(...this.run.feed.take());
-      this.onInstant?.(this.run);
+      this.onStep?.(this.run);
       if (this.#spacing.isDue(this.run, this.past)) await this.#spacing.take(this.run, this.past);
     }
   }
@@ -97,14 +97,14 @@ export class LiveLab {
   /** @param micros virtual time */
   async pass(micros: number): Promise<void> {
     const end = this.run.playhead + micros;
-    await this.until(() => (this.run.world.nextInstantAt() ?? Infinity) > end);
+    await this.until(() => (this.run.sim.nextStepAt() ?? Infinity) > end);
     this.run.playhead = end;
     this.run.catchUp();
   }
 
   /** The running leader in the highest term that a majority follows. */
   get leader(): string | undefined {
-    const slots = this.run.world.core.slots.filter(({ life, status }) => life === 'up' && status?.role === 'leader');
+    const slots = this.run.sim.core.slots.filter(({ life, status }) => life === 'up' && status?.role === 'leader');
     return slots.sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0]?.name;
   }
 
@@ -114,12 +114,12 @@ export class LiveLab {
   }
 
   /** The newest fact of a type. */
-  fact<T extends FeedFact['type']>(
+  fact<T extends FeedEvent['type']>(
     type: T,
-    holds: (fact: Extract<FeedFact, { readonly type: T }>, item: FeedItem) => boolean = () => true,
+    holds: (fact: Extract<FeedEvent, { readonly type: T }>, item: FeedItem) => boolean = () => true,
   ): FeedItem {
     // The type was just looked at.
-    const isIt = (item: FeedItem): boolean => item.fact.type === type && holds(item.fact as Extract<FeedFact, { readonly type: T }>, item); // see above
+    const isIt = (item: FeedItem): boolean => item.fact.type === type && holds(item.fact as Extract<FeedEvent, { readonly type: T }>, item); // see above
     const found = this.items.findLast(isIt);
     if (found === undefined) throw new Error(`nothing of type ${type} happened`);
     return found;

@@ -1,11 +1,11 @@
 /** A visitor's page in memory: a tab, its conductor, and all that the conductor told it. */
 
-import { createConductor } from '#runtime/conductor.ts';
+import { createController } from '#runtime/conductor.ts';
 import { readGivenRun } from '#runtime/share/link.ts';
 import { keysOf, type TextKey } from '#runtime/testing/stored-keys.ts';
 import { TestTab, type FakeStorage, type TabOptions } from '#runtime/testing/test-tab.ts';
 import { traceHashAt } from '#runtime/share/trace-check.ts';
-import type { Conductor, Notice, TerminalEvent, Update } from '#protocol/conductor.ts';
+import type { SimController, Notice, TerminalEvent, Update } from '#protocol/conductor.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
@@ -17,7 +17,7 @@ const SECOND = 1_000_000;
 export class Page {
   readonly tab: TestTab;
   readonly storage: FakeStorage;
-  readonly conductor: Conductor;
+  readonly controller: SimController;
   readonly notices: Notice[] = [];
   readonly terminal: TerminalEvent[] = [];
   readonly feed: FeedItem[] = [];
@@ -32,11 +32,11 @@ export class Page {
   constructor(storage: FakeStorage, options: TabOptions = {}) {
     this.storage = storage;
     this.tab = new TestTab(storage, options);
-    this.conductor = createConductor(this.tab.environment);
+    this.controller = createController(this.tab.environment);
   }
 
   async boot(fragment = ''): Promise<this> {
-    await this.conductor.boot({ fragment, scope: '' }, (update) => {
+    await this.controller.boot({ fragment, scope: '' }, (update) => {
       this.frames++;
       this.#frame = update.frame;
       this.notices.push(...update.notices);
@@ -70,7 +70,7 @@ export class Page {
 
   /** The newest keys of a member that begin with a prefix. */
   keys(member: string, prefix = ''): Promise<readonly TextKey[]> {
-    return keysOf(this.conductor, member, prefix);
+    return keysOf(this.controller, member, prefix);
   }
 
   /** Wall µs until it holds. */
@@ -83,13 +83,13 @@ export class Page {
   /** Runs a line to its end. */
   async run(line: string, within = 10 * SECOND): Promise<number> {
     const ended = this.exits().length;
-    await this.conductor.execute('main', line);
+    await this.controller.execute('main', line);
     return this.until(() => this.exits().length > ended, within);
   }
 
   /** The run as it was given away now, and whether its commands alone lead to the trace that it has. */
   async isReproducible(): Promise<boolean> {
-    const read = readGivenRun((await this.conductor.share()).file);
+    const read = readGivenRun((await this.controller.share()).file);
     if (read.type === 'error' || read.run.head === undefined) throw new Error('the run cannot be read');
     const { head, spec } = read.run;
     const environment = { ...this.tab.environment, now: () => 0 }; // it takes no turns

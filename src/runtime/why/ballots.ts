@@ -1,9 +1,9 @@
 /** What voters said to a candidate, and why: from the core's own reasons and the messages that carried them. */
 
 import { NO_NODE } from '#base/brand.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import { isRaft, isTrace, type Known, type RaftOf } from '#runtime/why/event-index.ts';
-import { about, idName, journeyOf, nameOf, slotAt, state, votersOf, type Inquiry } from '#runtime/why/inquiry.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { isRaft, isTrace, type IndexedEvent, type RaftOf } from '#runtime/why/event-index.ts';
+import { about, idName, journeyOf, nameOf, simMemberAt, state, votersOf, type ExplainContext } from '#runtime/why/inquiry.ts';
 import { cutBefore, lastHeard, lifeBefore, lossOf } from '#runtime/why/reach.ts';
 import type { BallotReason, WhyReason } from '#protocol/why/why.ts';
 
@@ -11,49 +11,49 @@ type Ballot = RaftOf<'vote-cast' | 'vote-rejected' | 'vote-ignored-in-lease'>;
 export const BALLOTS = ['vote-cast', 'vote-rejected', 'vote-ignored-in-lease'] as const;
 
 /** What each voter said to a campaign that began at a place, and why. */
-export function ballotsOf(q: Inquiry, candidate: Slot, from: number, pre: boolean): readonly WhyReason[] {
+export function ballotsOf(context: ExplainContext, candidate: SimMember, from: number, pre: boolean): readonly WhyReason[] {
   const id = candidate.status?.id;
   const message = pre ? 'MsgPreVote' : 'MsgVote';
-  const voters = votersOf(q, candidate).slots.filter((slot) => slot !== candidate);
+  const voters = votersOf(context, candidate).slots.filter((slot) => slot !== candidate);
   return voters.flatMap((voter): readonly WhyReason[] => {
     const names = { voter: voter.name, candidate: candidate.name };
-    const said = q.index
-      .between(from, q.end)
+    const said = context.index
+      .between(from, context.end)
       .findLast(
         (known) => known.actor === voter.actor && isRaft(known, BALLOTS) && known.raft.peer === id && known.raft.message === message,
       );
     if (said !== undefined && isRaft(said, BALLOTS)) {
       const granted = said.raft.type === 'vote-cast';
-      return [about({ type: 'ballot', ...names, granted, pre }, said), ...(granted ? [] : whyRefused(q, said, said.raft))];
+      return [about({ type: 'ballot', ...names, granted, pre }, said), ...(granted ? [] : whyRefused(context, said, said.raft))];
     }
-    const { reason, known } = unanswered(q, candidate, voter, from, message);
-    return [state(q, { type: 'no-ballot', ...names, reason }, known)];
+    const { reason, known } = unanswered(context, candidate, voter, from, message);
+    return [state(context, { type: 'no-ballot', ...names, reason }, known)];
   });
 }
 
 /** What keeps a voter's answer from a candidate that asked from a place of the trace on. */
 function unanswered(
-  q: Inquiry,
-  candidate: Slot,
-  voter: Slot,
+  context: ExplainContext,
+  candidate: SimMember,
+  voter: SimMember,
   from: number,
   message: string,
-): { readonly reason: BallotReason; readonly known: Known | undefined } {
-  const { life, known } = lifeBefore(q, voter.actor, q.end);
+): { readonly reason: BallotReason; readonly known: IndexedEvent | undefined } {
+  const { life, known } = lifeBefore(context, voter.actor, context.end);
   if (life !== 'up') return { reason: life, known };
   for (const way of [
     [candidate.actor, voter.actor],
     [voter.actor, candidate.actor],
   ] as const) {
-    const cut = cutBefore(q, ...way, q.end);
+    const cut = cutBefore(context, ...way, context.end);
     if (cut.cut) return { reason: 'cut', known: cut.known };
   }
-  const asked = q.index.lastTrace(
-    q.end,
+  const asked = context.index.lastTrace(
+    context.end,
     ['message-sent'],
     (event, each) => each.place >= from && each.actor === candidate.actor && event.message === message && event.to === voter.status?.id,
   )?.known;
-  const journey = asked === undefined ? undefined : journeyOf(q, asked);
+  const journey = asked === undefined ? undefined : journeyOf(context, asked);
   // A candidate asks when its own vote is on its disk.
   if (journey === undefined) return { reason: 'not-asked', known: undefined };
   if (journey.end === undefined) return { reason: 'on-the-way', known: asked };
@@ -62,47 +62,47 @@ function unanswered(
 }
 
 /** Why a voter refused: its vote of this term, its log, or that it still hears a leader. */
-export function whyRefused(q: Inquiry, known: Known, event: Ballot): readonly WhyReason[] {
-  const voter = nameOf(q, known.actor);
-  const candidate = idName(q, event.peer);
+export function whyRefused(context: ExplainContext, known: IndexedEvent, event: Ballot): readonly WhyReason[] {
+  const voter = nameOf(context, known.actor);
+  const candidate = idName(context, event.peer);
   if (event.type === 'vote-cast') return [];
   if (event.type === 'vote-ignored-in-lease' || event.reason === 'follows-a-leader') {
-    const heard = lastHeard(q, known.actor, known.place);
-    const from = heard !== undefined && isTrace(heard, ['message-delivered']) ? nameOf(q, heard.trace.from) : undefined;
-    const leader = event.type === 'vote-ignored-in-lease' && event.lead !== NO_NODE ? idName(q, event.lead) : from;
+    const heard = lastHeard(context, known.actor, known.place);
+    const from = heard !== undefined && isTrace(heard, ['message-delivered']) ? nameOf(context, heard.trace.from) : undefined;
+    const leader = event.type === 'vote-ignored-in-lease' && event.lead !== NO_NODE ? idName(context, event.lead) : from;
     // Of a voter that was frozen meanwhile only its own clock says how long that is.
     const passed = heard === undefined ? Infinity : known.at - heard.at;
-    const micros = from === leader && passed < (slotAt(q, known.actor)?.config.electionMicros ?? 0) ? passed : undefined;
-    return [state(q, { type: 'in-lease', voter, leader, micros }, heard, known)];
+    const micros = from === leader && passed < (simMemberAt(context, known.actor)?.config.electionMicros ?? 0) ? passed : undefined;
+    return [state(context, { type: 'in-lease', voter, leader, micros }, heard, known)];
   }
   switch (event.reason) {
     case 'voted-for-other': {
-      const votedFor = idName(q, event.vote);
+      const votedFor = idName(context, event.vote);
       const own = votedFor === voter;
       const actorNames = own
-        ? q.index.lastRaft(known.place, known.actor, ['became-candidate'], (each) => each.term === event.term)?.known
-        : q.index.lastRaft(known.place, known.actor, ['vote-cast'], (each) => each.message === 'MsgVote' && each.term === event.term)
+        ? context.index.lastRaft(known.place, known.actor, ['became-candidate'], (each) => each.term === event.term)?.known
+        : context.index.lastRaft(known.place, known.actor, ['vote-cast'], (each) => each.message === 'MsgVote' && each.term === event.term)
             ?.known;
       return [about({ type: 'voted-for', voter, votedFor, term: event.term }, actorNames)];
     }
     case 'log-not-up-to-date':
-      return [comparedLogs(q, known, event)];
+      return [comparedLogs(context, known, event)];
     case 'lower-term':
       return [about({ type: 'older-term', from: candidate, own: event.term }, known)];
   }
 }
 
-function comparedLogs(q: Inquiry, known: Known, event: Ballot): WhyReason {
+function comparedLogs(context: ExplainContext, known: IndexedEvent, event: Ballot): WhyReason {
   const [own, theirs] = [
     { index: event.index, term: event.logTerm },
     { index: event.peerIndex, term: event.peerLogTerm },
   ];
   const behind = theirs.term < own.term || (theirs.term === own.term && theirs.index < own.index);
-  const names = { voter: nameOf(q, known.actor), candidate: idName(q, event.peer) };
-  return state(q, { type: 'compared-logs', ...names, own, theirs, behind }, known, known);
+  const names = { voter: nameOf(context, known.actor), candidate: idName(context, event.peer) };
+  return state(context, { type: 'compared-logs', ...names, own, theirs, behind }, known, known);
 }
 
 /** Why a voter said yes. */
-export function whyGranted(q: Inquiry, known: Known, event: RaftOf<'vote-cast'>): readonly WhyReason[] {
-  return [comparedLogs(q, known, event)];
+export function whyGranted(context: ExplainContext, known: IndexedEvent, event: RaftOf<'vote-cast'>): readonly WhyReason[] {
+  return [comparedLogs(context, known, event)];
 }

@@ -35,22 +35,22 @@ export interface KnownRaft extends KnownBase {
   readonly raft: RaftEvent;
 }
 
-export type Known = KnownTrace | KnownRaft;
+export type IndexedEvent = KnownTrace | KnownRaft;
 export type TraceOf<K extends TraceKind> = Extract<TraceEvent, { readonly type: K }>;
 export type RaftOf<K extends RaftEventType> = Extract<RaftEvent, { readonly type: K }>;
 /** A found event with its fields. */
 export interface Found<E> {
-  readonly known: Known;
+  readonly known: IndexedEvent;
   readonly event: E;
 }
 
 /** Mutable; owned by a window of the trace. */
 export class EventIndex implements EventListener {
   readonly #feed: FeedBuilder;
-  readonly #all: Known[] = [];
-  readonly #byId = new Map<number, Known>();
-  readonly #byCause = new Map<number, Known[]>();
-  readonly #byType = new Map<string, Known[]>();
+  readonly #all: IndexedEvent[] = [];
+  readonly #byId = new Map<number, IndexedEvent>();
+  readonly #byCause = new Map<number, IndexedEvent[]>();
+  readonly #byType = new Map<string, IndexedEvent[]>();
   readonly #itemById = new Map<number, FeedItem>();
 
   constructor(actorNames: ActorNames) {
@@ -80,14 +80,14 @@ export class EventIndex implements EventListener {
     return { actor: eventActor(id), place: this.#all.length };
   }
 
-  #push(known: Known): void {
+  #push(known: IndexedEvent): void {
     this.#all.push(known);
     this.#byId.set(known.id, known);
     append(this.#byType, (known.trace ?? known.raft).type, known);
     if (known.cause !== 0) append(this.#byCause, known.cause, known);
   }
 
-  get(id: number): Known | undefined {
+  get(id: number): IndexedEvent | undefined {
     return this.#byId.get(id);
   }
 
@@ -97,7 +97,7 @@ export class EventIndex implements EventListener {
   }
 
   /** Events that name this one as their cause, in order. */
-  effectsOf(id: number): readonly Known[] {
+  effectsOf(id: number): readonly IndexedEvent[] {
     return this.#byCause.get(id) ?? [];
   }
 
@@ -107,7 +107,7 @@ export class EventIndex implements EventListener {
   }
 
   /** The newest event before a place that `holds` accepts. */
-  last(before: number, holds: (known: Known) => boolean): Known | undefined {
+  last(before: number, holds: (known: IndexedEvent) => boolean): IndexedEvent | undefined {
     for (let i = Math.min(before, this.#all.length) - 1; i >= 0; i--) {
       const known = this.#all[i];
       if (known !== undefined && holds(known)) return known;
@@ -116,8 +116,8 @@ export class EventIndex implements EventListener {
   }
 
   /** The same among events of some types: one that never came is not looked for through the whole trace. */
-  lastOf(before: number, types: readonly (TraceKind | RaftEventType)[], holds: (known: Known) => boolean): Known | undefined {
-    let found: Known | undefined;
+  lastOf(before: number, types: readonly (TraceKind | RaftEventType)[], holds: (known: IndexedEvent) => boolean): IndexedEvent | undefined {
+    let found: IndexedEvent | undefined;
     for (const type of types) {
       const list = this.#byType.get(type) ?? [];
       for (let i = countWhile(list, ({ place }) => place < before) - 1; i >= 0; i--) {
@@ -133,7 +133,7 @@ export class EventIndex implements EventListener {
   lastTrace<K extends TraceKind>(
     before: number,
     types: readonly K[],
-    holds: (event: TraceOf<K>, known: Known) => boolean = () => true,
+    holds: (event: TraceOf<K>, known: IndexedEvent) => boolean = () => true,
   ): Found<TraceOf<K>> | undefined {
     const known = this.lastOf(before, types, (each) => isTrace(each, types) && holds(each.trace, each));
     return known !== undefined && isTrace(known, types) ? { known, event: known.trace } : undefined;
@@ -144,14 +144,14 @@ export class EventIndex implements EventListener {
     before: number,
     actor: number,
     types: readonly K[],
-    holds: (event: RaftOf<K>, known: Known) => boolean = () => true,
+    holds: (event: RaftOf<K>, known: IndexedEvent) => boolean = () => true,
   ): Found<RaftOf<K>> | undefined {
     const known = this.lastOf(before, types, (each) => each.actor === actor && isRaft(each, types) && holds(each.raft, each));
     return known !== undefined && isRaft(known, types) ? { known, event: known.raft } : undefined;
   }
 
   /** Events from a place on, in order, up to another. */
-  between(from: number, to: number): readonly Known[] {
+  between(from: number, to: number): readonly IndexedEvent[] {
     return this.#all.slice(Math.max(0, from), Math.max(0, to));
   }
 
@@ -161,14 +161,14 @@ export class EventIndex implements EventListener {
   }
 }
 
-function append<K>(lists: Map<K, Known[]>, key: K, known: Known): void {
+function append<K>(lists: Map<K, IndexedEvent[]>, key: K, known: IndexedEvent): void {
   const list = lists.get(key);
   if (list === undefined) lists.set(key, [known]);
   else list.push(known);
 }
 
 /** How many events at the beginning of a list `holds` accepts, if it accepts none after them. */
-function countWhile(list: readonly Known[], holds: (known: Known) => boolean): number {
+function countWhile(list: readonly IndexedEvent[], holds: (known: IndexedEvent) => boolean): number {
   let [lo, hi] = [0, list.length];
   while (lo < hi) {
     const middle = (lo + hi) >> 1;
@@ -181,14 +181,17 @@ function countWhile(list: readonly Known[], holds: (known: Known) => boolean): n
 
 /** Whether it is one of these events of the world, a member or a client. */
 export function isTrace<K extends TraceKind>(
-  known: Known,
+  known: IndexedEvent,
   types: readonly K[],
 ): known is KnownTrace & { readonly trace: Exclude<TraceOf<K>, { readonly type: 'raft' }> } {
   return known.trace !== undefined && isAmong(types, known.trace.type);
 }
 
 /** Whether it is one of these events of a core. */
-export function isRaft<K extends RaftEventType>(known: Known, types: readonly K[]): known is KnownRaft & { readonly raft: RaftOf<K> } {
+export function isRaft<K extends RaftEventType>(
+  known: IndexedEvent,
+  types: readonly K[],
+): known is KnownRaft & { readonly raft: RaftOf<K> } {
   return known.raft !== undefined && isAmong(types, known.raft.type);
 }
 

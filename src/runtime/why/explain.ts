@@ -3,8 +3,8 @@
  * asking, and nothing traced.
  */
 
-import { isTrace, type Known } from '#runtime/why/event-index.ts';
-import { happened, nameOf, type Inquiry } from '#runtime/why/inquiry.ts';
+import { isTrace, type IndexedEvent } from '#runtime/why/event-index.ts';
+import { happened, nameOf, type ExplainContext } from '#runtime/why/inquiry.ts';
 import { inspectMember, memberLog, memberMetrics } from '#runtime/why/member-inspection.ts';
 import { relatedTo } from '#runtime/why/related.ts';
 import { requestLifeOf, requestsOf } from '#runtime/why/request-life.ts';
@@ -20,101 +20,102 @@ import type { WhyAnswer, WhyQuestion, WhyReason } from '#protocol/why/why.ts';
 interface Part {
   readonly question: WhyQuestion;
   readonly reasons: readonly WhyReason[];
-  readonly root: Known | undefined;
+  readonly root: IndexedEvent | undefined;
   /** What knows the root, if that is more than what is remembered at the instant that is shown. */
-  readonly rootIn?: Inquiry | undefined;
+  readonly rootIn?: ExplainContext | undefined;
 }
 
 /** Why it is as it is; the cluster if nothing is selected. */
-async function whyOf(q: Inquiry, selection: Selection | undefined): Promise<WhyAnswer> {
-  const part = (await partOf(q, selection)) ??
-    (await forgottenPart(q, selection)) ?? { question: { type: 'forgotten' }, reasons: [], root: undefined };
+async function whyOf(context: ExplainContext, selection: Selection | undefined): Promise<WhyAnswer> {
+  const part = (await partOf(context, selection)) ??
+    (await forgottenPart(context, selection)) ?? { question: { type: 'forgotten' }, reasons: [], root: undefined };
   // What is said of the instant that is shown needs no date.
-  const reasons = distinct(part.reasons).map((reason) => (reason.of === q.now ? { ...reason, of: undefined } : reason));
+  const reasons = distinct(part.reasons).map((reason) => (reason.of === context.now ? { ...reason, of: undefined } : reason));
   const known = new Set(reasons.filter(({ fact }) => fact.type === 'happened').map(({ event }) => event));
-  const chain = part.root === undefined ? [] : distinct(chainOf(part.rootIn ?? q, part.root)).filter(({ event }) => !known.has(event));
+  const chain =
+    part.root === undefined ? [] : distinct(chainOf(part.rootIn ?? context, part.root)).filter(({ event }) => !known.has(event));
   return { question: part.question, reasons, chain };
 }
 
-async function partOf(q: Inquiry, selection: Selection | undefined): Promise<Part | undefined> {
+async function partOf(context: ExplainContext, selection: Selection | undefined): Promise<Part | undefined> {
   switch (selection?.type) {
     case undefined:
-      return whyCluster(q);
+      return whyCluster(context);
     case 'member':
-      return whyMember(q, selection.name);
+      return whyMember(context, selection.name);
     case 'event':
-      return whyEvent(q, selection.id);
+      return whyEvent(context, selection.id);
     case 'message': {
-      const known = q.index.get(selection.id);
-      return known && (whyMessage(q, known) ?? whyUntold(q, known));
+      const known = context.index.get(selection.id);
+      return known && (whyMessage(context, known) ?? whyUntold(context, known));
     }
     case 'entry':
-      return whyEntryNow(q, selection.member, selection.index, selection.term);
+      return whyEntryNow(context, selection.member, selection.index, selection.term);
     case 'request':
-      return whyRequest(q, selection.id);
+      return whyRequest(context, selection.id);
     case 'link':
-      return whyLink(q, selection.from, selection.to);
+      return whyLink(context, selection.from, selection.to);
     case 'client':
-      return whyClient(q, selection.name);
+      return whyClient(context, selection.name);
     case 'key':
-      return whyKey(q, selection.key);
+      return whyKey(context, selection.key);
     case 'lease':
-      return whyLease(q, selection.id);
+      return whyLease(context, selection.id);
     case 'watch':
-      return whyWatch(q, selection.member, selection.client, selection.call, selection.watch);
+      return whyWatch(context, selection.member, selection.client, selection.call, selection.watch);
     case 'term':
-      return whyTerm(q, selection.term);
+      return whyTerm(context, selection.term);
   }
 }
 
 /** An event that is not remembered is asked about at its instant, which is played again for that. */
-async function forgottenPart(q: Inquiry, selection: Selection | undefined): Promise<Part | undefined> {
-  if (selection?.type !== 'event' || q.index.get(selection.id) !== undefined || selection.at > q.now) return undefined;
-  const then = await q.earlier(selection.at);
+async function forgottenPart(context: ExplainContext, selection: Selection | undefined): Promise<Part | undefined> {
+  if (selection?.type !== 'event' || context.index.get(selection.id) !== undefined || selection.at > context.now) return undefined;
+  const then = await context.earlier(selection.at);
   return then && whyEvent(then, selection.id);
 }
 
 /** An event; a refused or failed answer is asked about as its request. */
-async function whyEvent(q: Inquiry, id: number): Promise<Part | undefined> {
-  const known = q.index.get(id);
+async function whyEvent(context: ExplainContext, id: number): Promise<Part | undefined> {
+  const known = context.index.get(id);
   if (known === undefined) return undefined;
   if (isTrace(known, ['request-received', 'request-answered', 'request-proposed', 'call-opened'])) {
-    const call = callBehind(q, known);
-    const request = call === undefined ? undefined : await whyRequest(q, call.id);
+    const call = callBehind(context, known);
+    const request = call === undefined ? undefined : await whyRequest(context, call.id);
     if (request !== undefined) return request;
   }
-  const message = isTrace(known, ['message-sent']) ? whyMessage(q, known) : undefined;
+  const message = isTrace(known, ['message-sent']) ? whyMessage(context, known) : undefined;
   if (message !== undefined) return message;
-  const item = q.index.itemOf(id);
-  if (item === undefined) return whyUntold(q, known);
-  return { question: { type: 'event', item }, reasons: eventReasons(q, known), root: known };
+  const item = context.index.itemOf(id);
+  if (item === undefined) return whyUntold(context, known);
+  return { question: { type: 'event', item }, reasons: eventReasons(context, known), root: known };
 }
 
 /**
  * Reasons and lines of a log lead to events of which the feed is silent. One is asked about as its message, as what
  * the feed tells of the same step, as its cause, or else as the member at which it happened.
  */
-async function whyUntold(q: Inquiry, known: Known): Promise<Part | undefined> {
-  if (isTrace(known, ['message-delivered', 'message-lost'])) return whyEvent(q, known.trace.sent);
-  const call = callBehind(q, known);
-  if (call !== undefined) return whyRequest(q, call.id);
-  const told = q.index
+async function whyUntold(context: ExplainContext, known: IndexedEvent): Promise<Part | undefined> {
+  if (isTrace(known, ['message-delivered', 'message-lost'])) return whyEvent(context, known.trace.sent);
+  const call = callBehind(context, known);
+  if (call !== undefined) return whyRequest(context, call.id);
+  const told = context.index
     .effectsOf(known.cause)
-    .findLast(({ id, actor, at }) => actor === known.actor && at === known.at && q.index.itemOf(id) !== undefined);
+    .findLast(({ id, actor, at }) => actor === known.actor && at === known.at && context.index.itemOf(id) !== undefined);
   const actor = known.trace !== undefined && 'member' in known.trace ? known.trace.member : known.actor;
-  return (await whyEvent(q, told?.id ?? known.cause)) ?? whyMember(q, nameOf(q, actor));
+  return (await whyEvent(context, told?.id ?? known.cause)) ?? whyMember(context, nameOf(context, actor));
 }
 
-async function whyTerm(q: Inquiry, term: number): Promise<Part> {
-  const won = await winOf(q, term);
+async function whyTerm(context: ExplainContext, term: number): Promise<Part> {
+  const won = await winOf(context, term);
   if (won !== undefined) {
     const { q: then, known } = won;
     return { question: { type: 'term', term }, reasons: [...happened(then, known), ...whyLeads(then, known)], root: known, rootIn: then };
   }
-  const began = q.index.last(q.end, (known) => known.raft?.type === 'became-candidate' && known.raft.term === term);
+  const began = context.index.last(context.end, (known) => known.raft?.type === 'became-candidate' && known.raft.term === term);
   return {
     question: { type: 'term', term },
-    reasons: [...happened(q, began), ...(began === undefined ? [] : eventReasons(q, began))],
+    reasons: [...happened(context, began), ...(began === undefined ? [] : eventReasons(context, began))],
     root: began,
   };
 }

@@ -1,12 +1,12 @@
 /** A member in every detail, its log lines and its metrics: asked of the member, the world and the remembered trace. */
 
 import { nodeId } from '#base/brand.ts';
-import { decodePlain, type Plain } from '#base/plain.ts';
+import { decodePlain, type Serializable } from '#base/plain.ts';
 import type { DiskAnswer } from '#etcd/server/contract/inspection.ts';
 import { LOG_LEVELS } from '#etcd/server/contract/log-lines.ts';
 import { logLine } from '#etcd/raft/text/log-text.ts';
-import { askRaft, idName, slotNamed, type Inquiry } from '#runtime/why/inquiry.ts';
-import { isTrace, type Known } from '#runtime/why/event-index.ts';
+import { askRaft, idName, simMemberNamed, type ExplainContext } from '#runtime/why/inquiry.ts';
+import { isTrace, type IndexedEvent } from '#runtime/why/event-index.ts';
 import type { LogLevelName, MemberInspection, MemberLogLine, MemberLogQuery } from '#protocol/why/member-inspection.ts';
 
 /** Lines in one answer, the newest. */
@@ -15,14 +15,14 @@ const LINES_MAX = 300;
 const FAULTS_MAX = 5;
 
 /** Undefined if it does not run. */
-export async function inspectMember(q: Inquiry, name: string): Promise<MemberInspection | undefined> {
-  const slot = slotNamed(q, name);
+export async function inspectMember(context: ExplainContext, name: string): Promise<MemberInspection | undefined> {
+  const slot = simMemberNamed(context, name);
   if (slot === undefined) return undefined;
-  const [raft, plain] = await Promise.all([askRaft(q, slot), q.run.ask(slot.actor, { type: 'disk' })]);
+  const [raft, plain] = await Promise.all([askRaft(context, slot), context.run.ask(slot.actor, { type: 'disk' })]);
   if (raft === undefined || plain === undefined) return undefined;
   const disk = plain as unknown as DiskAnswer; // the member's own type, of the same build
   const wal = disk.files.filter((file) => file.name.endsWith('.wal'));
-  const nameOrNone = (id: bigint): string | undefined => (id === 0n ? undefined : idName(q, id));
+  const nameOrNone = (id: bigint): string | undefined => (id === 0n ? undefined : idName(context, id));
   return {
     name,
     term: raft.term,
@@ -32,9 +32,9 @@ export async function inspectMember(q: Inquiry, name: string): Promise<MemberIns
     applied: raft.applied,
     elapsedTicks: raft.electionElapsed,
     timeoutTicks: raft.electionTimeout,
-    tickMicros: q.actorNames.heartbeatMicros,
-    voters: raft.voters.map((id) => idName(q, nodeId(id))),
-    learners: raft.learners.map((id) => idName(q, nodeId(id))),
+    tickMicros: context.actorNames.heartbeatMicros,
+    voters: raft.voters.map((id) => idName(context, nodeId(id))),
+    learners: raft.learners.map((id) => idName(context, nodeId(id))),
     transferee: nameOrNone(raft.transferee),
     proposals: raft.proposals,
     reads: raft.reads,
@@ -50,16 +50,16 @@ export async function inspectMember(q: Inquiry, name: string): Promise<MemberIns
       dbBytes: disk.dbSize,
       dbBytesInUse: disk.dbSizeInUse,
       latency: [slot.latency.wal.minMicros, slot.latency.wal.maxMicros],
-      faults: faultsOf(q, slot.actor),
+      faults: faultsOf(context, slot.actor),
     },
   };
 }
 
-function faultsOf(q: Inquiry, actor: number): readonly string[] {
-  const isOurs = (known: Known): boolean => isTrace(known, ['disk-changed']) && known.trace.member === actor;
+function faultsOf(context: ExplainContext, actor: number): readonly string[] {
+  const isOurs = (known: IndexedEvent): boolean => isTrace(known, ['disk-changed']) && known.trace.member === actor;
   const found: string[] = [];
-  for (let place = q.end; found.length < FAULTS_MAX;) {
-    const known = q.index.last(place, isOurs);
+  for (let place = context.end; found.length < FAULTS_MAX;) {
+    const known = context.index.last(place, isOurs);
     if (known === undefined || !isTrace(known, ['disk-changed'])) break;
     found.unshift(known.trace.setting);
     ({ place } = known);
@@ -71,15 +71,15 @@ const LEVELS: readonly LogLevelName[] = ['debug', 'info', 'warn', 'error', 'fata
 const levelOf = (name: string | undefined): LogLevelName => LEVELS.find((level) => level === name) ?? 'info';
 
 /** The newest lines of a member's log that are wanted, oldest first. */
-export function memberLog(q: Inquiry, { member, level, text }: MemberLogQuery): readonly MemberLogLine[] {
-  const slot = slotNamed(q, member);
+export function memberLog(context: ExplainContext, { member, level, text }: MemberLogQuery): readonly MemberLogLine[] {
+  const slot = simMemberNamed(context, member);
   const least = LEVELS.indexOf(level);
   const words = text
     .toLowerCase()
     .split(/\s+/)
     .filter((word) => word !== '');
   const lines: MemberLogLine[] = [];
-  const own = q.index.between(0, q.end).filter((known) => known.actor === slot?.actor);
+  const own = context.index.between(0, context.end).filter((known) => known.actor === slot?.actor);
   for (let at = own.length - 1; at >= 0 && lines.length < LINES_MAX; at--) {
     const known = own[at];
     const line = known === undefined ? undefined : lineOf(known, nodeId(slot?.status?.id ?? 0n));
@@ -90,7 +90,7 @@ export function memberLog(q: Inquiry, { member, level, text }: MemberLogQuery): 
   return lines;
 }
 
-function lineOf(known: Known, self: ReturnType<typeof nodeId>): MemberLogLine | undefined {
+function lineOf(known: IndexedEvent, self: ReturnType<typeof nodeId>): MemberLogLine | undefined {
   const base = { event: known.id, at: known.at };
   if (known.raft !== undefined) {
     const line = logLine(known.raft, self);
@@ -101,7 +101,7 @@ function lineOf(known: Known, self: ReturnType<typeof nodeId>): MemberLogLine | 
   return { ...base, level: levelOf(LOG_LEVELS[level]), logger, text: `${message}${fieldsText(decodePlain(fields))}` };
 }
 
-function fieldsText(fields: Plain): string {
+function fieldsText(fields: Serializable): string {
   if (typeof fields !== 'object' || fields === null || Array.isArray(fields) || fields instanceof Uint8Array) return '';
   return Object.entries(fields)
     .map(
@@ -112,8 +112,8 @@ function fieldsText(fields: Plain): string {
 }
 
 /** The text of `/metrics`; empty if the member does not run. */
-export async function memberMetrics(q: Inquiry, member: string): Promise<string> {
-  const slot = slotNamed(q, member);
-  const answer = slot === undefined ? undefined : await q.run.ask(slot.actor, { type: 'metrics' });
+export async function memberMetrics(context: ExplainContext, member: string): Promise<string> {
+  const slot = simMemberNamed(context, member);
+  const answer = slot === undefined ? undefined : await context.run.ask(slot.actor, { type: 'metrics' });
   return (answer as unknown as { readonly text: string } | undefined)?.text ?? ''; // the member's own type, of the same build
 }

@@ -1,8 +1,8 @@
 /** What led to something, and what it led to, as ids of events: for lighting them up in every view. */
 
 import type { Selection } from '#protocol/selection.ts';
-import { isRaft, isTrace, type Known } from '#runtime/why/event-index.ts';
-import { nameOf, slotNamed, type Inquiry } from '#runtime/why/inquiry.ts';
+import { isRaft, isTrace, type IndexedEvent } from '#runtime/why/event-index.ts';
+import { nameOf, simMemberNamed, type ExplainContext } from '#runtime/why/inquiry.ts';
 import { traceRequest } from '#runtime/why/request-trace.ts';
 import { appendOf } from '#runtime/why/replication.ts';
 import type { RelatedEntry, RelatedEvents, RelatedInstant, RelatedSide } from '#protocol/why/why.ts';
@@ -14,48 +14,48 @@ const EFFECTS_MAX = 300;
 const ENTRIES_MAX = 300;
 
 /** The event that a selection is about; undefined if it is about a state. */
-export function rootOf(q: Inquiry, selection: Selection): Known | undefined {
+export function rootOf(context: ExplainContext, selection: Selection): IndexedEvent | undefined {
   switch (selection.type) {
     case 'event':
     case 'message':
     case 'request':
-      return q.index.get(selection.id);
+      return context.index.get(selection.id);
     case 'entry': {
-      const slot = slotNamed(q, selection.member);
-      return slot === undefined ? undefined : appendOf(q, slot, selection.index);
+      const slot = simMemberNamed(context, selection.member);
+      return slot === undefined ? undefined : appendOf(context, slot, selection.index);
     }
     case 'term':
-      return q.index.last(q.end, (known) => isRaft(known, ['became-leader']) && known.raft.term === selection.term);
+      return context.index.last(context.end, (known) => isRaft(known, ['became-leader']) && known.raft.term === selection.term);
     default:
       return undefined;
   }
 }
 
 /** Its causes and effects, itself among the causes, with the entries that they wrote and the instants of both. */
-export function relatedTo(q: Inquiry, selection: Selection): RelatedEvents {
-  const root = rootOf(q, selection);
+export function relatedTo(context: ExplainContext, selection: Selection): RelatedEvents {
+  const root = rootOf(context, selection);
   if (root === undefined) return { causes: [], effects: [], entries: [], instants: [] };
-  const causes = causesOf(q, root);
-  const effects = [...(selection.type === 'request' ? requestEffects(q, root) : effectsOf(q, root))];
+  const causes = causesOf(context, root);
+  const effects = [...(selection.type === 'request' ? requestEffects(context, root) : effectsOf(context, root))];
   const sided = [
     ...causes.map((id) => ({ id, side: 'cause' as const })),
     ...effects.filter((id) => !causes.includes(id)).map((id) => ({ id, side: 'effect' as const })),
   ].flatMap(({ id, side }) => {
-    const known = q.index.get(id);
+    const known = context.index.get(id);
     return known === undefined ? [] : [{ known, side }];
   });
-  return { causes, effects, entries: entriesOf(q, sided), instants: instantsOf(sided) };
+  return { causes, effects, entries: entriesOf(context, sided), instants: instantsOf(sided) };
 }
 
-type Sided = readonly { readonly known: Known; readonly side: RelatedSide }[];
+type Sided = readonly { readonly known: IndexedEvent; readonly side: RelatedSide }[];
 
-function entriesOf(q: Inquiry, sided: Sided): readonly RelatedEntry[] {
+function entriesOf(context: ExplainContext, sided: Sided): readonly RelatedEntry[] {
   const entries: RelatedEntry[] = [];
   for (const { known, side } of sided) {
     if (!isRaft(known, ['entries-appended'])) continue;
     const { first, last, term } = known.raft;
     for (let index = first; index <= last && entries.length < ENTRIES_MAX; index++)
-      entries.push({ member: nameOf(q, known.actor), index, term, side });
+      entries.push({ member: nameOf(context, known.actor), index, term, side });
   }
   return entries;
 }
@@ -66,9 +66,13 @@ function instantsOf(sided: Sided): readonly RelatedInstant[] {
   return [...instants.values()];
 }
 
-function causesOf(q: Inquiry, root: Known): readonly number[] {
+function causesOf(context: ExplainContext, root: IndexedEvent): readonly number[] {
   const causes: number[] = [];
-  for (let known: Known | undefined = root; known !== undefined && causes.length < CAUSES_MAX; known = q.index.get(known.cause)) {
+  for (
+    let known: IndexedEvent | undefined = root;
+    known !== undefined && causes.length < CAUSES_MAX;
+    known = context.index.get(known.cause)
+  ) {
     if (causes.includes(known.id)) break;
     causes.push(known.id);
   }
@@ -76,14 +80,14 @@ function causesOf(q: Inquiry, root: Known): readonly number[] {
 }
 
 /** Everything that came of it, the nearest first. Heartbeats and ticks go on for ever and are left out. */
-function effectsOf(q: Inquiry, root: Known): ReadonlySet<number> {
+function effectsOf(context: ExplainContext, root: IndexedEvent): ReadonlySet<number> {
   const found = new Set<number>();
-  let front: readonly Known[] = [root];
+  let front: readonly IndexedEvent[] = [root];
   while (front.length > 0 && found.size < EFFECTS_MAX) {
-    const next: Known[] = [];
+    const next: IndexedEvent[] = [];
     for (const known of front) {
-      for (const effect of q.index.effectsOf(known.id)) {
-        if (effect.place >= q.end || found.has(effect.id) || isTrace(effect, ['log'])) continue;
+      for (const effect of context.index.effectsOf(known.id)) {
+        if (effect.place >= context.end || found.has(effect.id) || isTrace(effect, ['log'])) continue;
         found.add(effect.id);
         next.push(effect);
       }
@@ -94,11 +98,11 @@ function effectsOf(q: Inquiry, root: Known): ReadonlySet<number> {
 }
 
 /** The way of one request alone: of what came of its call, other requests that travelled along are no part. */
-function requestEffects(q: Inquiry, root: Known): ReadonlySet<number> {
-  const trace = traceRequest(q, root.id);
-  if (trace === undefined) return effectsOf(q, root);
+function requestEffects(context: ExplainContext, root: IndexedEvent): ReadonlySet<number> {
+  const trace = traceRequest(context, root.id);
+  if (trace === undefined) return effectsOf(context, root);
   const found = new Set<number>();
-  const add = (...some: readonly (Known | undefined)[]): void => {
+  const add = (...some: readonly (IndexedEvent | undefined)[]): void => {
     for (const known of some) if (known !== undefined) found.add(known.id);
   };
   add(trace.delivered?.known, trace.received, trace.proposed?.known, trace.forward?.sent, trace.forward?.end?.known, trace.appended?.known);

@@ -1,7 +1,7 @@
 /** The life of a request as stages with their times, from what the trace tells of it. */
 
-import { nameOf, type Inquiry, type Journey } from '#runtime/why/inquiry.ts';
-import { isTrace, type Known } from '#runtime/why/event-index.ts';
+import { nameOf, type ExplainContext, type Journey } from '#runtime/why/inquiry.ts';
+import { isTrace, type IndexedEvent } from '#runtime/why/event-index.ts';
 import { isStreamCall, outcomeOf, traceRequest, type RequestTrace, type SaveTrace } from '#runtime/why/request-trace.ts';
 import { labelOf } from '#runtime/why/request.ts';
 import type { LifeStage, LifeStageKind, RequestLife, RequestSummary } from '#protocol/why/request-life.ts';
@@ -9,12 +9,12 @@ import type { LifeStage, LifeStageKind, RequestLife, RequestSummary } from '#pro
 /** Requests in one list. */
 const LISTED_MAX = 40;
 
-function summaryOf(q: Inquiry, trace: RequestTrace): RequestSummary {
+function summaryOf(context: ExplainContext, trace: RequestTrace): RequestSummary {
   const end = trace.ended?.known ?? trace.failed?.known ?? trace.cancelled;
   return {
     id: trace.opened.known.id,
     label: labelOf(trace),
-    client: nameOf(q, trace.client),
+    client: nameOf(context, trace.client),
     at: trace.opened.known.at,
     micros: end === undefined ? undefined : end.at - trace.opened.known.at,
     outcome: outcomeOf(trace),
@@ -22,21 +22,21 @@ function summaryOf(q: Inquiry, trace: RequestTrace): RequestSummary {
 }
 
 /** The newest first; calls that nobody expects to end are left out. */
-export function requestsOf(q: Inquiry): readonly RequestSummary[] {
+export function requestsOf(context: ExplainContext): readonly RequestSummary[] {
   const found: RequestSummary[] = [];
-  for (let place = q.end; found.length < LISTED_MAX;) {
-    const opened = q.index.lastTrace(place, ['call-opened'], (event) => !isStreamCall(event.method));
+  for (let place = context.end; found.length < LISTED_MAX;) {
+    const opened = context.index.lastTrace(place, ['call-opened'], (event) => !isStreamCall(event.method));
     if (opened === undefined) break;
     place = opened.known.place;
-    found.push(briefOf(q, opened.known));
+    found.push(briefOf(context, opened.known));
   }
   return found;
 }
 
 /** Without looking at the entry's way, which a list does not show. */
-function briefOf(q: Inquiry, opened: Known): RequestSummary {
+function briefOf(context: ExplainContext, opened: IndexedEvent): RequestSummary {
   const call = isTrace(opened, ['call-opened']) ? opened.trace.call : 0;
-  const end = q.index.between(opened.place, q.end).find((known) => {
+  const end = context.index.between(opened.place, context.end).find((known) => {
     if (known.trace === undefined || !('call' in known.trace) || known.trace.call !== call) return false;
     if (known.trace.type === 'call-failed') return known.trace.client === opened.actor;
     return known.actor === opened.actor && (known.trace.type === 'call-ended' || known.trace.type === 'call-cancelled');
@@ -56,7 +56,7 @@ function briefOf(q: Inquiry, opened: Known): RequestSummary {
   return {
     id: opened.id,
     label: opened.label === '' ? method : opened.label,
-    client: nameOf(q, opened.actor),
+    client: nameOf(context, opened.actor),
     at: opened.at,
     micros: end === undefined ? undefined : end.at - opened.at,
     outcome,
@@ -65,23 +65,23 @@ function briefOf(q: Inquiry, opened: Known): RequestSummary {
 
 /** Collects stages; `decisive` are events without which the answer would not have come when it did. */
 class Stages {
-  readonly #q: Inquiry;
+  readonly #context: ExplainContext;
   readonly #decisive: ReadonlySet<number>;
   readonly list: LifeStage[] = [];
 
-  constructor(q: Inquiry, decisive: ReadonlySet<number>) {
-    this.#q = q;
+  constructor(context: ExplainContext, decisive: ReadonlySet<number>) {
+    this.#context = context;
     this.#decisive = decisive;
   }
 
   /** From one event to another; `end` undefined: it lasts. */
-  span(kind: LifeStageKind, actor: number, begin: Known | undefined, end: Known | undefined, origin?: number): void {
+  span(kind: LifeStageKind, actor: number, begin: IndexedEvent | undefined, end: IndexedEvent | undefined, origin?: number): void {
     if (begin === undefined) return;
     const decisive = this.#decisive.has(begin.id) || (end !== undefined && this.#decisive.has(end.id));
     this.list.push({
       kind,
-      lane: nameOf(this.#q, actor),
-      origin: origin === undefined ? undefined : nameOf(this.#q, origin),
+      lane: nameOf(this.#context, actor),
+      origin: origin === undefined ? undefined : nameOf(this.#context, origin),
       from: begin.at,
       to: end?.at,
       event: begin.id,
@@ -103,32 +103,32 @@ class Stages {
 }
 
 /** Ids on the way from the call to its end: the causes of the answer. */
-function decisiveOf(q: Inquiry, trace: RequestTrace): ReadonlySet<number> {
+function decisiveOf(context: ExplainContext, trace: RequestTrace): ReadonlySet<number> {
   const ids = new Set<number>();
   for (const start of [trace.ended?.known, trace.reply, trace.answered?.known]) {
-    for (let known = start; known !== undefined && !ids.has(known.id); known = q.index.get(known.cause)) ids.add(known.id);
+    for (let known = start; known !== undefined && !ids.has(known.id); known = context.index.get(known.cause)) ids.add(known.id);
   }
   return ids;
 }
 
 /** @param id the event that opened the call; undefined if it is not remembered */
-export function requestLifeOf(q: Inquiry, id: number): RequestLife | undefined {
-  const trace = traceRequest(q, id);
+export function requestLifeOf(context: ExplainContext, id: number): RequestLife | undefined {
+  const trace = traceRequest(context, id);
   if (trace === undefined) return undefined;
-  const stages = new Stages(q, decisiveOf(q, trace));
+  const stages = new Stages(context, decisiveOf(context, trace));
   const member = trace.received?.actor ?? trace.delivered?.event.member;
   stages.span('call', member ?? trace.client, trace.opened.known, trace.delivered?.known, trace.client);
   addRead(stages, trace);
-  addWrite(stages, q, trace);
+  addWrite(stages, context, trace);
   if (trace.answered !== undefined)
     stages.span('answer', trace.client, trace.answered.known, trace.reply ?? trace.ended?.known, trace.answered.known.actor);
   for (const told of trace.watched) {
-    const arrived = q.index.effectsOf(told.id).find((known) => isTrace(known, ['call-delivered']) && known.place < q.end);
+    const arrived = context.index.effectsOf(told.id).find((known) => isTrace(known, ['call-delivered']) && known.place < context.end);
     if (isTrace(told, ['watch-delivered'])) stages.span('watch', told.trace.client, told, arrived, told.actor);
   }
   return {
-    ...summaryOf(q, trace),
-    member: member === undefined ? undefined : nameOf(q, member),
+    ...summaryOf(context, trace),
+    member: member === undefined ? undefined : nameOf(context, member),
     entry: trace.index,
     error: trace.answered?.event.message ?? trace.ended?.event.message ?? '',
     revision: trace.answered?.event.revision ?? 0,
@@ -146,7 +146,7 @@ function addRead(stages: Stages, { readWaiting, readConfirmed, answered }: Reque
     stages.span('apply', readWaiting.actor, readConfirmed.known, answered?.known);
 }
 
-function addWrite(stages: Stages, q: Inquiry, trace: RequestTrace): void {
+function addWrite(stages: Stages, context: ExplainContext, trace: RequestTrace): void {
   const { appended, leader, commit } = trace;
   stages.journey('forward', trace.forward);
   if (appended === undefined || leader === undefined) return;
@@ -159,7 +159,7 @@ function addWrite(stages: Stages, q: Inquiry, trace: RequestTrace): void {
   }
   if (commit === undefined) return;
   stages.span('commit', leader, commit.known, commit.known);
-  for (const told of trace.told) stages.span('tell', told.actor, sendingBehind(q, told) ?? commit.known, told, leader);
+  for (const told of trace.told) stages.span('tell', told.actor, sendingBehind(context, told) ?? commit.known, told, leader);
   for (const applied of trace.applied) stages.span('apply', applied.actor, applicableFrom(trace, commit.known, applied), applied);
 }
 
@@ -167,13 +167,13 @@ function addWrite(stages: Stages, q: Inquiry, trace: RequestTrace): void {
  * From when on a member could apply an entry: it heard of its commit, by the news that the trace shows or by some
  * before.
  */
-function applicableFrom({ told }: RequestTrace, committed: Known, applied: Known): Known {
+function applicableFrom({ told }: RequestTrace, committed: IndexedEvent, applied: IndexedEvent): IndexedEvent {
   const news = told.find(({ actor }) => actor === applied.actor) ?? committed;
   return news.place < applied.place ? news : applied;
 }
 
 /** The message that told a member, as it was sent. */
-function sendingBehind(q: Inquiry, told: Known): Known | undefined {
-  const delivered = q.index.get(told.cause);
-  return delivered !== undefined && isTrace(delivered, ['message-delivered']) ? q.index.get(delivered.trace.sent) : undefined;
+function sendingBehind(context: ExplainContext, told: IndexedEvent): IndexedEvent | undefined {
+  const delivered = context.index.get(told.cause);
+  return delivered !== undefined && isTrace(delivered, ['message-delivered']) ? context.index.get(delivered.trace.sent) : undefined;
 }

@@ -5,10 +5,10 @@
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import { NO_NODE, nodeId } from '#base/brand.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import { about, askRaft, happened, journeyReason, nameOf, slotAt, state, type Inquiry } from '#runtime/why/inquiry.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { about, askRaft, happened, journeyReason, nameOf, simMemberAt, state, type ExplainContext } from '#runtime/why/inquiry.ts';
 import { cutBefore, lifeBefore, notServing, silenceOf } from '#runtime/why/reach.ts';
-import { isTrace, type Known } from '#runtime/why/event-index.ts';
+import { isTrace, type IndexedEvent } from '#runtime/why/event-index.ts';
 import { isStreamCall, outcomeOf, traceRequest, type RequestTrace } from '#runtime/why/request-trace.ts';
 import { whyEntryNow, whyNoLeader } from '#runtime/why/cluster.ts';
 import { hasLost, whyCommitted, whyStale } from '#runtime/why/replication.ts';
@@ -17,49 +17,49 @@ import type { WhyQuestion, WhyReason } from '#protocol/why/why.ts';
 interface Answer {
   readonly question: WhyQuestion;
   readonly reasons: readonly WhyReason[];
-  readonly root: Known | undefined;
+  readonly root: IndexedEvent | undefined;
 }
 
 /** @param id the event that opened its call */
-export async function whyRequest(q: Inquiry, id: number): Promise<Answer | undefined> {
-  const trace = traceRequest(q, id);
+export async function whyRequest(context: ExplainContext, id: number): Promise<Answer | undefined> {
+  const trace = traceRequest(context, id);
   if (trace === undefined) return undefined;
-  const member = trace.delivered === undefined ? memberAsked(q, trace)?.name : nameOf(q, trace.delivered.event.member);
+  const member = trace.delivered === undefined ? memberAsked(context, trace)?.name : nameOf(context, trace.delivered.event.member);
   const outcome = outcomeOf(trace);
   const state = isStreamCall(trace.opened.event.method) ? (STREAM_STATES[outcome] ?? outcome) : outcome;
   const question: WhyQuestion = { type: 'request', label: labelOf(trace), member, state };
-  return { question, ...(await requestReasons(q, trace, state)) };
+  return { question, ...(await requestReasons(context, trace, state)) };
 }
 
 /** A stream is done or given up when its client ends it. */
 const STREAM_STATES: Partial<Record<string, 'streams' | 'closed'>> = { waiting: 'streams', done: 'closed', 'given-up': 'closed' };
 
 async function requestReasons(
-  q: Inquiry,
+  context: ExplainContext,
   trace: RequestTrace,
   what: Extract<WhyQuestion, { readonly type: 'request' }>['state'],
 ): Promise<Omit<Answer, 'question'>> {
   const { opened, answered, ended, failed, cancelled } = trace;
-  const client = nameOf(q, trace.client);
+  const client = nameOf(context, trace.client);
   switch (what) {
     case 'done':
-      return { reasons: doneReasons(q, trace), root: ended?.known };
+      return { reasons: doneReasons(context, trace), root: ended?.known };
     case 'failed':
       return {
-        reasons: [...errorReasons(trace), ...(isRefusal(trace) ? [] : await lastReasons(q, trace))],
+        reasons: [...errorReasons(trace), ...(isRefusal(trace) ? [] : await lastReasons(context, trace))],
         root: answered?.known ?? ended?.known ?? failed?.known,
       };
     case 'given-up': {
       // A program that is ended takes its calls with it.
-      const signal = cancelled === undefined ? undefined : q.index.get(cancelled.cause);
+      const signal = cancelled === undefined ? undefined : context.index.get(cancelled.cause);
       const isEnded = signal !== undefined && isTrace(signal, ['process-signalled', 'command']);
       const gaveUp = about({ type: isEnded ? 'closed-by-client' : 'deadline', client }, cancelled);
-      return { reasons: [gaveUp, ...(await lastReasons(q, trace))], root: cancelled };
+      return { reasons: [gaveUp, ...(await lastReasons(context, trace))], root: cancelled };
     }
     case 'waiting':
-      return { reasons: await stuckReasons(q, trace), root: opened.known };
+      return { reasons: await stuckReasons(context, trace), root: opened.known };
     case 'streams':
-      return { reasons: [state(q, { type: 'streams' }, opened.known)], root: opened.known };
+      return { reasons: [state(context, { type: 'streams' }, opened.known)], root: opened.known };
     case 'closed': {
       const end = cancelled ?? ended?.known;
       return { reasons: cancelled === undefined ? [] : [about({ type: 'closed-by-client', client }, cancelled)], root: end };
@@ -73,11 +73,11 @@ export function labelOf({ opened }: RequestTrace): string {
 }
 
 /** The member that listens at the endpoint that the client named. */
-function memberAsked(q: Inquiry, trace: RequestTrace): Slot | undefined {
-  const open = q.run.world.core.clients.get(trace.client)?.calls.get(trace.opened.event.call);
-  if (open !== undefined) return slotAt(q, open.member);
+function memberAsked(context: ExplainContext, trace: RequestTrace): SimMember | undefined {
+  const open = context.run.sim.core.clients.get(trace.client)?.calls.get(trace.opened.event.call);
+  if (open !== undefined) return simMemberAt(context, open.member);
   const { endpoint } = trace.opened.event;
-  return q.run.world.core.slots.find((slot) =>
+  return context.run.sim.core.slots.find((slot) =>
     [...slot.config.clientUrls, ...slot.config.listenClientUrls].some((url) => url.endsWith(endpointOf(endpoint))),
   );
 }
@@ -99,139 +99,151 @@ const isRefusal = (trace: RequestTrace): boolean =>
   trace.failed === undefined && errorOf(trace).effect === 'none' && !/no leader/.test(errorOf(trace).text);
 
 /** Where it stood, and what kept it there, just before it ended: the cluster may be another since. */
-async function lastReasons(q: Inquiry, { opened, answered, cancelled, failed, ended }: RequestTrace): Promise<readonly WhyReason[]> {
+async function lastReasons(
+  context: ExplainContext,
+  { opened, answered, cancelled, failed, ended }: RequestTrace,
+): Promise<readonly WhyReason[]> {
   const end = answered?.known ?? cancelled ?? failed?.known ?? ended?.known;
   if (end === undefined || end.at <= opened.known.at) return [];
-  const then = await q.earlier(end.at - 1);
+  const then = await context.earlier(end.at - 1);
   const trace = then && traceRequest(then, opened.known.id);
   return then === undefined || trace === undefined ? [] : stuckReasons(then, trace);
 }
 
-function doneReasons(q: Inquiry, trace: RequestTrace): readonly WhyReason[] {
+function doneReasons(context: ExplainContext, trace: RequestTrace): readonly WhyReason[] {
   const { answered, commit, readConfirmed, index } = trace;
-  if (commit !== undefined && index !== undefined) return [...happened(q, answered?.known), ...whyCommitted(q, commit, index)];
-  return [...happened(q, answered?.known), ...(readConfirmed === undefined ? [] : happened(q, readConfirmed.known))];
+  if (commit !== undefined && index !== undefined) return [...happened(context, answered?.known), ...whyCommitted(context, commit, index)];
+  return [...happened(context, answered?.known), ...(readConfirmed === undefined ? [] : happened(context, readConfirmed.known))];
 }
 
 /** Where it stands, and what keeps it there. */
-async function stuckReasons(q: Inquiry, trace: RequestTrace): Promise<readonly WhyReason[]> {
+async function stuckReasons(context: ExplainContext, trace: RequestTrace): Promise<readonly WhyReason[]> {
   const { delivered, received, answered, reply } = trace;
-  if (answered !== undefined) return reply === undefined && trace.ended === undefined ? answerHeld(q, trace) : [];
-  if (delivered === undefined || received === undefined) return notReceived(q, trace);
-  const member = slotAt(q, received.actor);
+  if (answered !== undefined) return reply === undefined && trace.ended === undefined ? answerHeld(context, trace) : [];
+  if (delivered === undefined || received === undefined) return notReceived(context, trace);
+  const member = simMemberAt(context, received.actor);
   if (member === undefined) return [];
-  const { life, known } = lifeBefore(q, member.actor, q.end);
-  if (life !== 'up') return [state(q, { type: 'endpoint-silent', member: member.name, reason: life }, known), ...happened(q, known)];
-  if (trace.readWaiting !== undefined) return readReasons(q, trace, member);
-  if (trace.proposed === undefined) return member.status?.lead === NO_NODE ? noLeaderReasons(q, member) : [];
-  return writeReasons(q, trace, member);
+  const { life, known } = lifeBefore(context, member.actor, context.end);
+  if (life !== 'up')
+    return [state(context, { type: 'endpoint-silent', member: member.name, reason: life }, known), ...happened(context, known)];
+  if (trace.readWaiting !== undefined) return readReasons(context, trace, member);
+  if (trace.proposed === undefined) return member.status?.lead === NO_NODE ? noLeaderReasons(context, member) : [];
+  return writeReasons(context, trace, member);
 }
 
-function answerHeld(q: Inquiry, trace: RequestTrace): readonly WhyReason[] {
-  const member = nameOf(q, trace.answered?.known.actor ?? 0);
-  const client = nameOf(q, trace.client);
-  const cut = cutBefore(q, trace.answered?.known.actor ?? 0, trace.client, q.end);
+function answerHeld(context: ExplainContext, trace: RequestTrace): readonly WhyReason[] {
+  const member = nameOf(context, trace.answered?.known.actor ?? 0);
+  const client = nameOf(context, trace.client);
+  const cut = cutBefore(context, trace.answered?.known.actor ?? 0, trace.client, context.end);
   return cut.cut
-    ? [state(q, { type: 'held-by-network', client, member }, cut.known)]
-    : [state(q, { type: 'answer-on-the-way', member, client }, trace.answered?.known)];
+    ? [state(context, { type: 'held-by-network', client, member }, cut.known)]
+    : [state(context, { type: 'answer-on-the-way', member, client }, trace.answered?.known)];
 }
 
 /** It has not been taken by its member. */
-async function notReceived(q: Inquiry, trace: RequestTrace): Promise<readonly WhyReason[]> {
-  const member = memberAsked(q, trace);
+async function notReceived(context: ExplainContext, trace: RequestTrace): Promise<readonly WhyReason[]> {
+  const member = memberAsked(context, trace);
   if (member === undefined) return [];
-  const { life, known } = lifeBefore(q, member.actor, q.end);
-  if (life !== 'up') return [state(q, { type: 'endpoint-silent', member: member.name, reason: life }, known), ...happened(q, known)];
-  const cut = cutBefore(q, trace.client, member.actor, q.end);
-  if (cut.cut) return [state(q, { type: 'held-by-network', client: nameOf(q, trace.client), member: member.name }, cut.known)];
+  const { life, known } = lifeBefore(context, member.actor, context.end);
+  if (life !== 'up')
+    return [state(context, { type: 'endpoint-silent', member: member.name, reason: life }, known), ...happened(context, known)];
+  const cut = cutBefore(context, trace.client, member.actor, context.end);
+  if (cut.cut) return [state(context, { type: 'held-by-network', client: nameOf(context, trace.client), member: member.name }, cut.known)];
   if (trace.delivered !== undefined) {
-    const reasons = await notServing(q, member);
-    if (reasons.length > 0) return [...reasons, ...(member.status?.lead === NO_NODE ? whyNoLeader(q, member) : [])];
+    const reasons = await notServing(context, member);
+    if (reasons.length > 0) return [...reasons, ...(member.status?.lead === NO_NODE ? whyNoLeader(context, member) : [])];
   }
   // Nobody ran there when it came, and the client is yet to hear of it.
-  const lost = q.index.effectsOf(trace.opened.known.id).find((known) => isTrace(known, ['message-lost']) && known.place < q.end);
-  const call = { type: 'message', kind: 'call', from: nameOf(q, trace.client), to: member.name } as const;
+  const lost = context.index
+    .effectsOf(trace.opened.known.id)
+    .find((known) => isTrace(known, ['message-lost']) && known.place < context.end);
+  const call = { type: 'message', kind: 'call', from: nameOf(context, trace.client), to: member.name } as const;
   return lost === undefined
-    ? [state(q, { ...call, state: 'travels', micros: undefined, loss: undefined }, trace.opened.known)]
+    ? [state(context, { ...call, state: 'travels', micros: undefined, loss: undefined }, trace.opened.known)]
     : [about({ ...call, state: 'lost', micros: lost.at - trace.opened.known.at, loss: isTlsLoss(lost) ? 'tls' : 'dead' }, lost)];
 }
 
-const isTlsLoss = (known: Known): boolean => isTrace(known, ['message-lost']) && known.trace.reason === 'tls';
+const isTlsLoss = (known: IndexedEvent): boolean => isTrace(known, ['message-lost']) && known.trace.reason === 'tls';
 
 /** The member knows no leader to propose it to. */
-function noLeaderReasons(q: Inquiry, member: Slot): readonly WhyReason[] {
-  return [state(q, { type: 'waits-for-leader', member: member.name }), ...whyNoLeader(q, member)];
+function noLeaderReasons(context: ExplainContext, member: SimMember): readonly WhyReason[] {
+  return [state(context, { type: 'waits-for-leader', member: member.name }), ...whyNoLeader(context, member)];
 }
 
-async function readReasons(q: Inquiry, trace: RequestTrace, member: Slot): Promise<readonly WhyReason[]> {
+async function readReasons(context: ExplainContext, trace: RequestTrace, member: SimMember): Promise<readonly WhyReason[]> {
   const { readConfirmed, readWaiting, readAsked } = trace;
   if (readConfirmed !== undefined) {
     const applied = member.status?.applied ?? 0;
     return applied < readConfirmed.event.index
-      ? [state(q, { type: 'waits-to-apply', member: member.name, index: readConfirmed.event.index, applied }, readConfirmed.known)]
+      ? [state(context, { type: 'waits-to-apply', member: member.name, index: readConfirmed.event.index, applied }, readConfirmed.known)]
       : [];
   }
   const lead = member.status?.lead ?? nodeId(0n);
-  const leader = lead === 0n ? undefined : q.run.world.core.slotById.get(lead);
-  const waits = state(q, { type: 'waits-for-read-index', member: member.name, leader: leader?.name }, readWaiting);
-  if (leader === undefined) return [waits, ...whyNoLeader(q, member)];
-  const asked = readAsked === undefined ? [] : [journeyReason(q, readAsked)];
-  const silent = leader === member ? undefined : silenceOf(q, leader.actor, member.actor, q.end);
+  const leader = lead === 0n ? undefined : context.run.sim.core.slotById.get(lead);
+  const waits = state(context, { type: 'waits-for-read-index', member: member.name, leader: leader?.name }, readWaiting);
+  if (leader === undefined) return [waits, ...whyNoLeader(context, member)];
+  const asked = readAsked === undefined ? [] : [journeyReason(context, readAsked)];
+  const silent = leader === member ? undefined : silenceOf(context, leader.actor, member.actor, context.end);
   const isLeading = leader.life === 'up' && leader.status?.role === 'leader';
-  if (isLeading && (leader === member || hasLost(q, leader))) {
-    const raft = hasLost(q, leader) ? await askRaft(q, leader) : undefined;
-    return [waits, ...asked, ...(raft === undefined ? [] : whyStale(q, leader, raft))];
+  if (isLeading && (leader === member || hasLost(context, leader))) {
+    const raft = hasLost(context, leader) ? await askRaft(context, leader) : undefined;
+    return [waits, ...asked, ...(raft === undefined ? [] : whyStale(context, leader, raft))];
   }
   const reason = silent?.reason === 'unknown' && !isLeading ? 'not-leading' : silent?.reason;
   const why = { type: 'silent', member: leader.name, to: member.name } as const;
-  return [waits, ...asked, ...(reason === undefined || reason === 'unknown' ? [] : [state(q, { ...why, reason }, silent?.known)])];
+  return [waits, ...asked, ...(reason === undefined || reason === 'unknown' ? [] : [state(context, { ...why, reason }, silent?.known)])];
 }
 
-async function writeReasons(q: Inquiry, trace: RequestTrace, member: Slot): Promise<readonly WhyReason[]> {
+async function writeReasons(context: ExplainContext, trace: RequestTrace, member: SimMember): Promise<readonly WhyReason[]> {
   const { forward, leader, index, proposed, commit } = trace;
-  const leading = leader === undefined ? undefined : slotAt(q, leader);
+  const leading = leader === undefined ? undefined : simMemberAt(context, leader);
   if (forward !== undefined && leading !== undefined) {
     const arrived = forward.end?.event.type === 'message-delivered';
-    const passed = state(q, { type: 'forwarded-to', member: member.name, leader: leading.name, arrived }, proposed?.known);
-    if (!arrived || index === undefined) return [passed, journeyReason(q, forward), ...leaderSilent(q, leading, member)];
+    const passed = state(context, { type: 'forwarded-to', member: member.name, leader: leading.name, arrived }, proposed?.known);
+    if (!arrived || index === undefined) return [passed, journeyReason(context, forward), ...leaderSilent(context, leading, member)];
   }
   if (index === undefined || leading === undefined) return [];
   if (commit === undefined) {
-    const entry = await whyEntryNow(q, leading.name, index, trace.appended?.event.term ?? 0);
+    const entry = await whyEntryNow(context, leading.name, index, trace.appended?.event.term ?? 0);
     return entry.reasons;
   }
   const applied = member.status?.applied ?? 0;
   if (applied >= index) return [];
-  const committer = slotAt(q, commit.known.actor);
+  const committer = simMemberAt(context, commit.known.actor);
   // Who was started again since may not know any more what it committed.
   const committed = committer?.status?.commit ?? 0;
   if (committer !== undefined && committed >= index && (member.status?.commit ?? 0) < index) {
     const untold = { type: 'not-told', member: member.name, leader: committer.name, commit: committed } as const;
-    return [state(q, untold, commit.known), ...leaderSilent(q, committer, member)];
+    return [state(context, untold, commit.known), ...leaderSilent(context, committer, member)];
   }
-  return [state(q, { type: 'waits-to-apply', member: member.name, index, applied }, commit.known)];
+  return [state(context, { type: 'waits-to-apply', member: member.name, index, applied }, commit.known)];
 }
 
-function leaderSilent(q: Inquiry, leader: Slot, member: Slot): readonly WhyReason[] {
-  const { reason, known } = silenceOf(q, leader.actor, member.actor, q.end);
+function leaderSilent(context: ExplainContext, leader: SimMember, member: SimMember): readonly WhyReason[] {
+  const { reason, known } = silenceOf(context, leader.actor, member.actor, context.end);
   return reason === 'unknown'
     ? []
-    : [state(q, { type: 'silent', member: leader.name, to: member.name, reason }, known), ...happened(q, known)];
+    : [state(context, { type: 'silent', member: leader.name, to: member.name, reason }, known), ...happened(context, known)];
 }
 
 /** What a client waits for or did last. */
-export async function whyClient(q: Inquiry, name: string): Promise<Answer | undefined> {
-  const client = [...q.run.world.core.clients.values()].find((each) => each.name === name);
+export async function whyClient(context: ExplainContext, name: string): Promise<Answer | undefined> {
+  const client = [...context.run.sim.core.clients.values()].find((each) => each.name === name);
   const opened =
-    client === undefined ? undefined : q.index.lastTrace(q.end, ['call-opened'], (_event, known) => known.actor === client.actor);
+    client === undefined
+      ? undefined
+      : context.index.lastTrace(context.end, ['call-opened'], (_event, known) => known.actor === client.actor);
   if (opened === undefined) return { question: { type: 'client', client: name }, reasons: [], root: undefined };
-  return whyRequest(q, opened.known.id);
+  return whyRequest(context, opened.known.id);
 }
 
 /** The call that an event belongs to, if it belongs to one. */
-export function callBehind(q: Inquiry, known: Known): Known | undefined {
+export function callBehind(context: ExplainContext, known: IndexedEvent): IndexedEvent | undefined {
   const event = known.trace;
   if (event === undefined || !('call' in event)) return undefined;
   const client = 'client' in event ? event.client : known.actor;
-  return q.index.last(known.place + 1, (each) => each.actor === client && isTrace(each, ['call-opened']) && each.trace.call === event.call);
+  return context.index.last(
+    known.place + 1,
+    (each) => each.actor === client && isTrace(each, ['call-opened']) && each.trace.call === event.call,
+  );
 }

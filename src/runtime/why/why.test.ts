@@ -1,6 +1,6 @@
 /** Every answer is checked against what really happened in the run: nothing is guessed. */
 import { describe, expect, it } from 'vitest';
-import { LiveLab } from '#runtime/testing/live-lab.ts';
+import { LiveRunFixture } from '#runtime/testing/live-lab.ts';
 import { answers } from '#runtime/why/explain.ts';
 import { inquiryOf } from '#runtime/why/inquiry.ts';
 import { TraceWindow } from '#runtime/why/trace-window.ts';
@@ -16,22 +16,22 @@ function factsOf<T extends WhyFact['type']>(answer: WhyAnswer, type: T): readonl
   return answer.reasons.flatMap(({ fact }) => (fact.type === type ? [fact as Extract<WhyFact, { readonly type: T }>] : [])); // its type was just looked at
 }
 
-const putLine = (lab: LiveLab, member: string, key: string): string =>
+const putLine = (lab: LiveRunFixture, member: string, key: string): string =>
   `etcdctl --endpoints=${lab.slot(member).config.clientUrls[0] ?? ''} put ${key} 1`;
 
 /** Five members; the leader and one follower are cut off from the other three, and a put hangs in the minority. */
 async function minority(): Promise<{
-  readonly lab: LiveLab;
+  readonly lab: LiveRunFixture;
   readonly leader: string;
   readonly friend: string;
   readonly others: readonly string[];
   readonly index: number;
   readonly term: number;
 }> {
-  const lab = new LiveLab(7, { nodes: 5 });
+  const lab = new LiveRunFixture(7, { nodes: 5 });
   const leader = await lab.untilLeader();
   await lab.pass(SECOND / 2);
-  const names = lab.run.world.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+  const names = lab.run.sim.core.slots.map(({ name }) => name).filter((name) => name !== leader);
   const [friend = '', ...others] = names;
   await lab.type(`play partition ${leader},${friend} / ${others.join(',')}`);
   await lab.pass(1000);
@@ -43,7 +43,7 @@ async function minority(): Promise<{
 
 describe('a leader', () => {
   it('leads because a majority voted for it, and asked for votes because its timer fired', async () => {
-    const lab = new LiveLab(7, { nodes: 5 });
+    const lab = new LiveRunFixture(7, { nodes: 5 });
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
     const answer = await whyOf(lab.inquiry, undefined);
@@ -73,7 +73,7 @@ describe('a leader', () => {
 describe('a member that is added', () => {
   const ADD = 'etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:2680';
   /** Each line has time to end. */
-  async function typeAll(lab: LiveLab, lines: readonly string[], micros = SECOND / 2): Promise<void> {
+  async function typeAll(lab: LiveRunFixture, lines: readonly string[], micros = SECOND / 2): Promise<void> {
     for (const line of lines) {
       await lab.type(line);
       await lab.pass(micros);
@@ -81,7 +81,7 @@ describe('a member that is added', () => {
   }
 
   it('as a learner does not count in a quorum check', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(6 * SECOND);
     await typeAll(lab, [`${ADD} --learner`, 'play start etcd-4', `play partition ${leader},etcd-4`]);
@@ -92,10 +92,10 @@ describe('a member that is added', () => {
   });
 
   it('may have the next timer to fire, also for who has not heard of it', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(6 * SECOND);
-    const [slow = '', removed = ''] = lab.run.world.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+    const [slow = '', removed = ''] = lab.run.sim.core.slots.map(({ name }) => name).filter((name) => name !== leader);
     await typeAll(lab, [`etcdctl member remove ${lab.slot(removed).status?.id.toString(16) ?? ''}`], 6 * SECOND);
     await typeAll(lab, [ADD, 'play start etcd-4', `play clock ${slow} --rate 0.2`]);
     await typeAll(lab, [`play restart ${removed}`], SECOND / 100);
@@ -106,7 +106,7 @@ describe('a member that is added', () => {
 
 describe('a leader that was removed', () => {
   it('ends before any quorum check, and none is foretold', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(6 * SECOND);
     const { status, config } = lab.slot(leader);
@@ -124,7 +124,7 @@ describe('a leader that was removed', () => {
 
 describe('a candidate', () => {
   it('last heard from the leader that was killed', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND);
     await lab.type(`play kill ${leader}`);
@@ -138,10 +138,10 @@ describe('a candidate', () => {
 
 describe('a vote', () => {
   it('is refused to a candidate with an older log, with both logs’ ends', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const [behind = '', ahead = ''] = lab.run.world.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+    const [behind = '', ahead = ''] = lab.run.sim.core.slots.map(({ name }) => name).filter((name) => name !== leader);
     await lab.type(`play kill ${behind}`);
     await lab.pass(1000);
     await lab.type(putLine(lab, leader, 'k'));
@@ -180,7 +180,7 @@ describe('an entry', () => {
   });
 
   it('of a leader that was isolated and has stepped down waits for a leader, from which the network keeps it', async () => {
-    const lab = new LiveLab(7, { nodes: 5 });
+    const lab = new LiveRunFixture(7, { nodes: 5 });
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
     await lab.type(`play isolate ${leader}`);
@@ -216,7 +216,7 @@ describe('an entry', () => {
   });
 
   it('is committed by those whose acknowledgements the leader counted', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
     await lab.type(putLine(lab, leader, 'a'));
@@ -243,7 +243,7 @@ describe('a request', () => {
   });
 
   it('through a leader that was cut off hangs on the smaller side of the cut, and is told so after the cut is mended too', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
     await lab.type(`play isolate ${leader}`);
@@ -273,10 +273,10 @@ describe('a request', () => {
   });
 
   it('does not wait for news of a commit from a leader that has forgotten it', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const follower = lab.run.world.core.slots.find(({ name }) => name !== leader)?.name ?? '';
+    const follower = lab.run.sim.core.slots.find(({ name }) => name !== leader)?.name ?? '';
     const index = (lab.slot(leader).status?.lastIndex ?? 0) + 1;
     await lab.type(putLine(lab, follower, 'a'));
     await lab.until(() => lab.slot(leader).status?.commit === index);
@@ -293,10 +293,10 @@ describe('a request', () => {
   });
 
   it('hangs at a frozen endpoint', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const follower = lab.run.world.core.slots.find(({ name }) => name !== leader)?.name ?? '';
+    const follower = lab.run.sim.core.slots.find(({ name }) => name !== leader)?.name ?? '';
     await lab.type(`play freeze ${follower}`);
     await lab.pass(1000);
     await lab.type(putLine(lab, follower, 'a'));
@@ -307,10 +307,10 @@ describe('a request', () => {
   });
 
   it('hangs without a leader, with who is left to elect one', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const [first = '', second = ''] = lab.run.world.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+    const [first = '', second = ''] = lab.run.sim.core.slots.map(({ name }) => name).filter((name) => name !== leader);
     await lab.type(`play kill ${leader}`);
     await lab.type(`play kill ${first}`);
     await lab.pass(3 * SECOND);
@@ -323,10 +323,10 @@ describe('a request', () => {
   });
 
   it('waits at a member that is up but has not published itself, and the member says so of itself', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const [first = '', second = ''] = lab.run.world.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+    const [first = '', second = ''] = lab.run.sim.core.slots.map(({ name }) => name).filter((name) => name !== leader);
     for (const name of [leader, first, second]) await lab.type(`play kill ${name}`);
     await lab.type(`play restart ${second}`);
     await lab.pass(SECOND);
@@ -354,10 +354,10 @@ describe('a request', () => {
   });
 
   it('lives through call, forward, append, saves, acknowledgements, commit, apply and answer, in that order', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const follower = lab.run.world.core.slots.find(({ name }) => name !== leader)?.name ?? '';
+    const follower = lab.run.sim.core.slots.find(({ name }) => name !== leader)?.name ?? '';
     await lab.type(putLine(lab, follower, 'a'));
     await lab.pass(SECOND / 2);
     const [put] = requestsOf(lab.inquiry);
@@ -391,7 +391,7 @@ describe('a message', () => {
 
 describe('a call that found nobody', () => {
   it('is on its way no more', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.type(`play kill ${leader}`);
     await lab.pass(1000);
@@ -416,10 +416,10 @@ describe('a member', () => {
   });
 
   it('that was down lacks entries, and no message was lost in the network', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const follower = lab.run.world.core.slots.find(({ name }) => name !== leader)?.name ?? '';
+    const follower = lab.run.sim.core.slots.find(({ name }) => name !== leader)?.name ?? '';
     await lab.type(`play kill ${follower}`);
     await lab.pass(1000);
     await lab.type(putLine(lab, leader, 'a'));
@@ -431,10 +431,10 @@ describe('a member', () => {
   });
 
   it('that lacks entries refuses what a new leader wants to append after them, for want of an entry', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const [follower = '', next = ''] = lab.run.world.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+    const [follower = '', next = ''] = lab.run.sim.core.slots.map(({ name }) => name).filter((name) => name !== leader);
     await lab.type(`play kill ${follower}`);
     await lab.pass(1000);
     await lab.type(putLine(lab, leader, 'a'));
@@ -451,10 +451,10 @@ describe('a member', () => {
   });
 
   it('that lacks what a new leader has compacted gets a snapshot for its refusal, and no earlier append', async () => {
-    const lab = new LiveLab(7, { snapshotCount: 4, snapshotCatchUpEntries: 1 });
+    const lab = new LiveRunFixture(7, { snapshotCount: 4, snapshotCatchUpEntries: 1 });
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
-    const [follower = '', next = ''] = lab.run.world.core.slots.map(({ name }) => name).filter((name) => name !== leader);
+    const [follower = '', next = ''] = lab.run.sim.core.slots.map(({ name }) => name).filter((name) => name !== leader);
     await lab.type(`play kill ${follower}`);
     for (let n = 0; n < 10; n++) {
       await lab.pass(SECOND / 10);
@@ -485,7 +485,7 @@ describe('a member', () => {
   });
 
   it('that was added and never started is a voter that does not run', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(6 * SECOND);
     await lab.type('etcdctl member add etcd-4 --peer-urls=http://127.0.0.1:42380');
@@ -498,7 +498,7 @@ describe('a member', () => {
   });
 
   it('that is down was killed, by a command', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.type(`play kill ${leader}`);
     await lab.pass(SECOND / 10);
@@ -510,7 +510,7 @@ describe('a member', () => {
 
 describe('a watch', () => {
   it('that is ended for want of a leader gets that answer after it was given, whatever it got before', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
     await lab.type(`etcdctl --endpoints=${lab.slot(leader).config.clientUrls[0] ?? ''} watch a`);
@@ -523,7 +523,7 @@ describe('a watch', () => {
   });
 
   it('on a compacted revision ends, with what it asked for and the compaction', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
     for (const key of ['a', 'b', 'c']) {
@@ -542,7 +542,7 @@ describe('a watch', () => {
 
 describe('a reason that is chosen', () => {
   it('leads to an answer, also where the feed is silent about its event', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND);
     await lab.type(`play kill ${leader}`);
@@ -561,7 +561,7 @@ describe('a reason that is chosen', () => {
 
 describe('an event of before a reload', () => {
   it('has its reasons still: its instant is played again', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     await lab.untilLeader();
     await lab.pass(2 * SECOND);
     const won = lab.fact('became-leader');
@@ -577,20 +577,20 @@ describe('an event of before a reload', () => {
 
 describe('a message of before a reload', () => {
   it('was on its way then, and is not said to be so now', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     await lab.untilLeader();
     await lab.pass(2 * SECOND);
     const sent = lab.fact('replicated');
-    const q = inquiryOf(lab.run, new TraceWindow(lab.run.actorNames), (at) => lab.recall(at));
-    expect((await whyOf(q, eventOf(sent))).reasons).toMatchObject([{ fact: { type: 'message', state: 'travels' }, of: sent.at }]);
+    const context = inquiryOf(lab.run, new TraceWindow(lab.run.actorNames), (at) => lab.recall(at));
+    expect((await whyOf(context, eventOf(sent))).reasons).toMatchObject([{ fact: { type: 'message', state: 'travels' }, of: sent.at }]);
   });
 });
 
 describe('two leaders of one term', () => {
   it('have won it by votes for themselves, each', async () => {
     const align = { at: 0, command: { type: 'timers', nodes: ['all'], mode: 'align' } } as const;
-    const lab = new LiveLab(1, { nodes: 5, preVote: false, broken: ['vote-twice'] }, [align]);
-    const leaders = () => lab.run.world.core.slots.filter(({ status }) => status?.role === 'leader');
+    const lab = new LiveRunFixture(1, { nodes: 5, preVote: false, broken: ['vote-twice'] }, [align]);
+    const leaders = () => lab.run.sim.core.slots.filter(({ status }) => status?.role === 'leader');
     while (leaders().length < 2) await lab.pass(1000);
     expect(new Set(leaders().map(({ status }) => status?.term)).size).toBe(1);
     for (const { name } of leaders()) {
@@ -602,19 +602,19 @@ describe('two leaders of one term', () => {
 
 describe('a leader that won before everything that is remembered', () => {
   it('has its reasons still, and so have its followers and its term', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(2 * SECOND);
     const term = lab.slot(leader).status?.term ?? 0;
-    const q = inquiryOf(lab.run, new TraceWindow(lab.run.actorNames), (at) => lab.recall(at));
+    const context = inquiryOf(lab.run, new TraceWindow(lab.run.actorNames), (at) => lab.recall(at));
     const selections: readonly (Selection | undefined)[] = [undefined, { type: 'member', name: leader }, { type: 'term', term }];
     for (const selection of selections) {
-      const answer = await whyOf(q, selection);
+      const answer = await whyOf(context, selection);
       expect(factsOf(answer, 'majority')).toMatchObject([{ needed: 2, of: 3 }]);
       expect(answer.chain.at(-1)?.fact).toMatchObject({ type: 'happened', item: { fact: { type: 'election-timeout' } } });
     }
-    const follower = lab.run.world.core.slots.find(({ name }) => name !== leader)?.name ?? '';
-    const answer = await whyOf(q, { type: 'member', name: follower });
+    const follower = lab.run.sim.core.slots.find(({ name }) => name !== leader)?.name ?? '';
+    const answer = await whyOf(context, { type: 'member', name: follower });
     expect(factsOf(answer, 'follows')).toEqual([{ type: 'follows', member: follower, leader, term }]);
     expect(factsOf(answer, 'happened')).toMatchObject([{ item: { fact: { type: 'became-leader' } } }]);
   });
@@ -622,7 +622,7 @@ describe('a leader that won before everything that is remembered', () => {
 
 describe('what is related', () => {
   it('leads from a put to its entry on every member and back', async () => {
-    const lab = new LiveLab(7);
+    const lab = new LiveRunFixture(7);
     const leader = await lab.untilLeader();
     await lab.pass(SECOND / 2);
     await lab.type(putLine(lab, leader, 'a'));
@@ -634,7 +634,7 @@ describe('what is related', () => {
       expect.arrayContaining(lab.items.filter(({ fact }) => fact.type === 'applied' && fact.label === 'put a 1').map(({ id }) => id)),
     );
     const { lastIndex: index = 0, lastTerm: term = 0 } = lab.slot(leader).status ?? {};
-    const names = lab.run.world.core.slots.map(({ name }) => name);
+    const names = lab.run.sim.core.slots.map(({ name }) => name);
     expect(entries).toHaveLength(names.length);
     expect(entries).toEqual(
       expect.arrayContaining(names.map((member) => ({ member, index, term, side: member === leader ? 'cause' : 'effect' }))),

@@ -5,11 +5,11 @@
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
-import type { NodeHost } from '#sim/state/node-host.ts';
+import type { MemberHost } from '#sim/state/node-host.ts';
 import { leaderName } from '#sim/conditions/answers.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 export interface LoadBenchOptions {
   readonly nodes: number;
@@ -44,35 +44,35 @@ interface Meter {
 }
 
 /** @param now wall µs */
-export async function benchLoad(options: LoadBenchOptions, newHost: () => Promise<NodeHost>, now: () => number): Promise<LoadBench> {
+export async function benchLoad(options: LoadBenchOptions, newHost: () => Promise<MemberHost>, now: () => number): Promise<LoadBench> {
   const host = await newHost();
-  const world = World.begin({ spec: newRunSpec(1, runOptions(options)), programs: LOAD_PROGRAMS });
+  const sim = Simulator.begin({ spec: newRunSpec(1, runOptions(options)), programs: LOAD_PROGRAMS });
   const meter: Meter = { instants: 0, waited: 0 };
   try {
-    while (leaderName(world) === undefined || world.now < 3_000_000) {
-      if (world.now > BOOT_MICROS_MAX) throw new Error('no leader within 20 s of virtual time');
-      await playOne(world, host, meter, now);
+    while (leaderName(sim) === undefined || sim.now < 3_000_000) {
+      if (sim.now > BOOT_MICROS_MAX) throw new Error('no leader within 20 s of virtual time');
+      await playOne(sim, host, meter, now);
     }
     if (options.gets === true) {
-      startClients(world, { ...options, gets: false }, 'before', options.clients);
-      while (answeredTo(world, 'before') < options.clients) await playOne(world, host, meter, now);
+      startClients(sim, { ...options, gets: false }, 'before', options.clients);
+      while (answeredTo(sim, 'before') < options.clients) await playOne(sim, host, meter, now);
     }
-    startClients(world, options, 'load', 0);
-    await playFor(options.wallMillis / 10, world, host, meter, now);
+    startClients(sim, options, 'load', 0);
+    await playFor(options.wallMillis / 10, sim, host, meter, now);
     meter.instants = 0;
     meter.waited = 0;
-    const before = answeredTo(world, 'load');
-    const began = { wall: now(), virtual: world.now, bytes: world.traceHash().bytes };
-    await playFor(options.wallMillis, world, host, meter, now);
+    const before = answeredTo(sim, 'load');
+    const began = { wall: now(), virtual: sim.now, bytes: sim.traceHash().bytes };
+    await playFor(options.wallMillis, sim, host, meter, now);
     const wallMicros = now() - began.wall;
-    const answered = answeredTo(world, 'load') - before;
-    const { hash, bytes } = world.traceHash();
+    const answered = answeredTo(sim, 'load') - before;
+    const { hash, bytes } = sim.traceHash();
     return {
       answered,
       wallMillis: wallMicros / 1000,
       perSecond: (answered / wallMicros) * 1_000_000,
       instants: meter.instants,
-      virtualMicros: world.now - began.virtual,
+      virtualMicros: sim.now - began.virtual,
       traceBytes: bytes - began.bytes,
       hash,
       membersShare: meter.waited / wallMicros,
@@ -90,8 +90,8 @@ function runOptions({ nodes, latencyMicros }: LoadBenchOptions): RunOptions {
 }
 
 /** What a load has had acknowledged; all of it once it has ended. */
-function answeredTo(world: World, load: string): number {
-  for (const client of world.core.clients.values()) {
+function answeredTo(sim: Simulator, load: string): number {
+  for (const client of sim.core.clients.values()) {
     const state = client.processes.get(load)?.state;
     if (typeof state === 'object' && state !== null && 'acked' in state) return Number(state.acked);
   }
@@ -99,8 +99,8 @@ function answeredTo(world: World, load: string): number {
 }
 
 /** All clients ask the leader, as etcd's own benchmark does. @param count how often in all; 0: without end */
-function startClients(world: World, options: LoadBenchOptions, load: string, count: number): void {
-  const leader = world.core.slots.find((s) => s.name === leaderName(world));
+function startClients(sim: Simulator, options: LoadBenchOptions, load: string, count: number): void {
+  const leader = sim.core.slots.find((s) => s.name === leaderName(sim));
   const endpoint = endpointOf(leader?.config.clientUrls[0] ?? '');
   const argv = [
     'writer',
@@ -116,22 +116,22 @@ function startClients(world: World, options: LoadBenchOptions, load: string, cou
     String(count),
     ...(options.gets === true ? ['--get'] : []),
   ];
-  const result = world.submit({ type: 'start', process: load, client: 'load', argv, env: {}, stdin: undefined, columns: 0 });
+  const result = sim.submit({ type: 'start', process: load, client: 'load', argv, env: {}, stdin: undefined, columns: 0 });
   if (result.type === 'error') throw new Error(result.message);
 }
 
-async function playFor(wallMillis: number, world: World, host: NodeHost, meter: Meter, now: () => number): Promise<void> {
+async function playFor(wallMillis: number, sim: Simulator, host: MemberHost, meter: Meter, now: () => number): Promise<void> {
   const end = now() + wallMillis * 1000;
-  while (now() < end) await playOne(world, host, meter, now);
+  while (now() < end) await playOne(sim, host, meter, now);
 }
 
-async function playOne(world: World, host: NodeHost, meter: Meter, now: () => number): Promise<void> {
-  const { work } = world.collect();
+async function playOne(sim: Simulator, host: MemberHost, meter: Meter, now: () => number): Promise<void> {
+  const { work } = sim.collect();
   const asked = now();
   const [first] = work;
   const results =
     first !== undefined && work.length === 1 ? [await host.perform(first)] : await Promise.all(work.map((w) => host.perform(w)));
   meter.waited += now() - asked;
   meter.instants++;
-  world.complete(results);
+  sim.complete(results);
 }

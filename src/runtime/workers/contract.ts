@@ -2,7 +2,7 @@
 
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { nodeHostContract, type ContractCase, type HostAnswer, type HostCall } from '#sim/hosts/contract.ts';
-import type { NodeHost } from '#sim/state/node-host.ts';
+import type { MemberHost } from '#sim/state/node-host.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 
@@ -29,7 +29,7 @@ const LOAD: readonly TimedCommand[] = [
 ];
 
 /** Plays every case; none stops the others. */
-export async function playContract(newHost: () => Promise<NodeHost>): Promise<readonly ContractReport[]> {
+export async function playContract(newHost: () => Promise<MemberHost>): Promise<readonly ContractReport[]> {
   const reports: ContractReport[] = [];
   for (const one of nodeHostContract({ reference: createEtcdHost, programs: LOAD_PROGRAMS, load: LOAD })) {
     try {
@@ -42,7 +42,7 @@ export async function playContract(newHost: () => Promise<NodeHost>): Promise<re
   return reports;
 }
 
-async function playCase(one: ContractCase, newHost: () => Promise<NodeHost>): Promise<void> {
+async function playCase(one: ContractCase, newHost: () => Promise<MemberHost>): Promise<void> {
   let host = await newHost();
   const answer = async (call: HostCall): Promise<HostAnswer> => {
     switch (call.type) {

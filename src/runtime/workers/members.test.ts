@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { playContract } from '#runtime/workers/contract.ts';
-import { Members } from '#runtime/workers/members.ts';
+import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import { inWorkers } from '#runtime/testing/in-workers.ts';
 import { ThreadWorker } from '#runtime/testing/test-tab.ts';
 import { simTime } from '#base/brand.ts';
 import { createEtcdHost, ETCD_KIND } from '#sim/hosts/etcd-members.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
-import type { NodeHost } from '#sim/state/node-host.ts';
+import type { MemberHost } from '#sim/state/node-host.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 interface Rig {
-  readonly members: Members;
+  readonly members: WorkerMemberHost;
   readonly workers: ThreadWorker[];
   readonly timers: (() => void)[];
 }
@@ -21,7 +21,7 @@ interface Rig {
 function createRig(): Rig {
   const workers: ThreadWorker[] = [];
   const timers: (() => void)[] = [];
-  const members = new Members({
+  const members = new WorkerMemberHost({
     memberKind: ETCD_KIND,
     spawn: () => {
       const worker = new ThreadWorker();
@@ -39,9 +39,9 @@ function createRig(): Rig {
 const rest = (): Promise<void> => Promise.resolve();
 
 /** Something is done between two instants, before the first work of each. */
-function between(host: NodeHost, act: () => Promise<void>): NodeHost {
+function between(host: MemberHost, act: () => Promise<void>): MemberHost {
   let acting: Promise<void> | undefined;
-  const perform: NodeHost['perform'] = async (work) => {
+  const perform: MemberHost['perform'] = async (work) => {
     acting ??= act().finally(() => (acting = undefined));
     await acting;
     return host.perform(work);
@@ -55,12 +55,12 @@ function between(host: NodeHost, act: () => Promise<void>): NodeHost {
   };
 }
 
-async function play(world: World, host: NodeHost, until: number): Promise<void> {
-  for (let next = world.nextInstantAt(); next !== undefined && next <= until; next = world.nextInstantAt()) {
-    const { work } = world.collect();
-    world.complete(await Promise.all(work.map((w) => host.perform(w))));
+async function play(sim: Simulator, host: MemberHost, until: number): Promise<void> {
+  for (let next = sim.nextStepAt(); next !== undefined && next <= until; next = sim.nextStepAt()) {
+    const { work } = sim.collect();
+    sim.complete(await Promise.all(work.map((w) => host.perform(w))));
   }
-  world.advanceTo(simTime(until));
+  sim.advanceTo(simTime(until));
 }
 
 const spec: RunSpec = {
@@ -75,10 +75,10 @@ const spec: RunSpec = {
 };
 
 /** The trace that members in one thread have. */
-function expected(): World {
-  const world = World.begin({ spec, programs: PROGRAMS });
-  playUntil(world, createEtcdHost(), simTime(2_000_000));
-  return world;
+function expected(): Simulator {
+  const sim = Simulator.begin({ spec, programs: PROGRAMS });
+  advanceTo(sim, createEtcdHost(), simTime(2_000_000));
+  return sim;
 }
 
 describe('members', () => {
@@ -106,14 +106,14 @@ describe('members', () => {
 
   it('begin in this thread, and have a worker each when these are loaded', async () => {
     const { members, workers } = createRig();
-    const world = World.begin({ spec, programs: PROGRAMS });
-    await play(world, members, 100_000);
+    const sim = Simulator.begin({ spec, programs: PROGRAMS });
+    await play(sim, members, 100_000);
     expect(workers).toHaveLength(0);
     expect(await members.spread()).toBe(false);
     await new Promise((resolve) => setTimeout(resolve));
     expect(await members.spread()).toBe(true);
-    await play(world, members, 2_000_000);
-    expect(world.traceHash()).toEqual(expected().traceHash());
+    await play(sim, members, 2_000_000);
+    expect(sim.traceHash()).toEqual(expected().traceHash());
     expect(workers.map(({ isEnded }) => isEnded)).toEqual([false, false, false]);
     await members.gather();
     expect(workers.every(({ isEnded }) => isEnded)).toBe(true);
@@ -121,13 +121,13 @@ describe('members', () => {
 
   it('go on when a worker fails, falls silent, or dies as often as it is made', async () => {
     const { members, workers, timers } = createRig();
-    const world = World.begin({ spec, programs: PROGRAMS });
+    const sim = Simulator.begin({ spec, programs: PROGRAMS });
     const host = inWorkers(members, rest);
-    await play(world, host, 200_000);
+    await play(sim, host, 200_000);
     workers[0]?.fail('out of memory');
     const mute = workers[1];
     if (mute !== undefined) mute.isMute = true;
-    const playing = play(world, members, 500_000);
+    const playing = play(sim, members, 500_000);
     setTimeout(() => {
       for (const fire of timers) fire();
     });
@@ -138,17 +138,17 @@ describe('members', () => {
       await new Promise((resolve) => setTimeout(resolve));
     }
     expect(workers.length).toBeLessThanOrEqual(9); // it is given up
-    await play(world, members, 2_000_000);
-    expect(world.traceHash()).toEqual(expected().traceHash());
+    await play(sim, members, 2_000_000);
+    expect(sim.traceHash()).toEqual(expected().traceHash());
   });
 
   it('stay in this thread where there are no workers, and answer nothing before they run', async () => {
-    const members = new Members({ memberKind: ETCD_KIND, after: () => () => undefined });
+    const members = new WorkerMemberHost({ memberKind: ETCD_KIND, after: () => () => undefined });
     expect(await members.inspect(1, { type: 'raft' })).toBeUndefined();
-    const world = World.begin({ spec, programs: PROGRAMS });
-    await play(world, members, 100_000);
+    const sim = Simulator.begin({ spec, programs: PROGRAMS });
+    await play(sim, members, 100_000);
     expect(await members.spread()).toBe(false);
-    await play(world, members, 2_000_000);
-    expect(world.traceHash()).toEqual(expected().traceHash());
+    await play(sim, members, 2_000_000);
+    expect(sim.traceHash()).toEqual(expected().traceHash());
   });
 });

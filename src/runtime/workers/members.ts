@@ -7,10 +7,10 @@
  * what it was given since.
  */
 
-import type { Inspection } from '#etcd/server/contract/step.ts';
-import { assert, present } from '#base/assert.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
+import { assert, assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { NodeClient, NodeError, type After, type WorkerPort } from '#runtime/workers/node-client.ts';
 import type { NodeReply, NodeRequest, SentBlock } from '#runtime/workers/node-message.ts';
 import { InProcessHost, type MemberKind, type MemberMachine } from '#sim/hosts/in-process-host.ts';
@@ -19,7 +19,7 @@ import {
   type MemberCheckpoint,
   type MemberResult,
   type MemberWork,
-  type NodeHost,
+  type MemberHost,
   type RestoreInfo,
 } from '#sim/state/node-host.ts';
 import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
@@ -62,7 +62,7 @@ const SINCE_BYTES_MAX = 8 << 20;
 /**
  * Mutable; as long as the run that it carries. What is asked of it is asked in turn, but for the work of one instant.
  */
-export class Members implements NodeHost {
+export class WorkerMemberHost implements MemberHost {
   readonly #setup: MembersSetup;
   readonly #places = new Map<number, Place>();
 
@@ -108,7 +108,7 @@ export class Members implements NodeHost {
     return { actor: work.actor, outputs: reply.outputs };
   }
 
-  async inspect(actor: number, question: Inspection): Promise<Plain> {
+  async inspect(actor: number, question: InspectQuery): Promise<Serializable> {
     const place = this.#place(actor);
     const reply = await this.#ask(place, { type: 'inspect', question }, 'answer');
     return reply === undefined ? place.here.inspect(actor, question) : reply.answer;
@@ -121,7 +121,9 @@ export class Members implements NodeHost {
     if (reply === undefined || known === undefined) return place.here.checkpoint(actor);
     const before = [...known.checkpoint.stateBlocks, ...known.checkpoint.diskBlocks];
     const whole = (blocks: readonly SentBlock[]): readonly Bytes[] =>
-      blocks.map((block) => (typeof block === 'number' ? present(before[block], () => `block ${block} of the checkpoint before`) : block));
+      blocks.map((block) =>
+        typeof block === 'number' ? assertDefined(before[block], () => `block ${block} of the checkpoint before`) : block,
+      );
     const { stateBlocks, diskBlocks, ...own } = reply.checkpoint;
     const checkpoint = { ...own, stateBlocks: whole(stateBlocks), diskBlocks: whole(diskBlocks) };
     place.known = { checkpoint, how, since: [], size: 0 };

@@ -7,16 +7,16 @@ import { unreachable } from '#base/assert.ts';
 import { eventIdFromNumber, simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
-import { asPlain, decodePlain, encodePlain, type Plain } from '#base/plain.ts';
-import type { Inspection, MemberConfig, StartInfo, StepOutput } from '#etcd/server/contract/step.ts';
+import { asPlain, decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
+import type { InspectQuery, MemberConfig, StartInfo, StepOutput } from '#etcd/server/contract/step.ts';
 import { readStepInput, readStepOutput, writeStepInput, writeStepOutput } from '#runtime/workers/step-codec.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
 import { readBlocks, writeBlocks } from '#sim/world/checkpoint.ts';
-import type { DiskFate, MemberCheckpoint, MemberOp, RestoreInfo } from '#sim/state/node-host.ts';
+import type { DiskOnExit, MemberCheckpoint, MemberOp, RestoreInfo } from '#sim/state/node-host.ts';
 
 export type NodeRequest =
   | { readonly type: 'perform'; readonly ops: readonly MemberOp[] }
-  | { readonly type: 'inspect'; readonly question: Inspection }
+  | { readonly type: 'inspect'; readonly question: InspectQuery }
   | { readonly type: 'checkpoint' }
   /** The worker has this member from now on. `how`: undefined for one that was never started. */
   | { readonly type: 'restore'; readonly checkpoint: MemberCheckpoint; readonly how: RestoreInfo | undefined };
@@ -34,7 +34,7 @@ export type SentCheckpoint = Omit<MemberCheckpoint, 'stateBlocks' | 'diskBlocks'
 export type NodeReply =
   | { readonly type: 'done' }
   | { readonly type: 'performed'; readonly outputs: readonly StepOutput[] }
-  | { readonly type: 'answer'; readonly answer: Plain }
+  | { readonly type: 'answer'; readonly answer: Serializable }
   | { readonly type: 'checkpoint'; readonly checkpoint: SentCheckpoint }
   | { readonly type: 'failed'; readonly message: string };
 
@@ -43,15 +43,15 @@ const REPLY = { done: 0, performed: 1, answer: 2, checkpoint: 3, failed: 4 } as 
 
 // Inspection and MemberConfig are plain data; interfaces just have no index signature.
 
-const writePlain = (w: Writer, value: Plain): Writer => w.bytes(encodePlain(value));
-const readPlain = (r: Reader): Plain => decodePlain(r.bytes());
+const writePlain = (w: Writer, value: Serializable): Writer => w.bytes(encodePlain(value));
+const readPlain = (r: Reader): Serializable => decodePlain(r.bytes());
 
-function writeFate(w: Writer, fate: DiskFate): void {
+function writeFate(w: Writer, fate: DiskOnExit): void {
   if (fate.type === 'power-loss') w.u8(1).varint(fate.keepBytes);
   else w.u8(fate.type === 'keep' ? 0 : 2);
 }
 
-function readFate(r: Reader): DiskFate {
+function readFate(r: Reader): DiskOnExit {
   const tag = r.u8();
   if (tag === 1) return { type: 'power-loss', keepBytes: r.varint() };
   return { type: tag === 0 ? 'keep' : 'wipe' };
@@ -212,7 +212,7 @@ function readRequest(r: Reader): NodeRequest {
     case REQUEST.perform:
       return { type: 'perform', ops: readOps(r) };
     case REQUEST.inspect:
-      return { type: 'inspect', question: readPlain(r) as unknown as Inspection }; // as above
+      return { type: 'inspect', question: readPlain(r) as unknown as InspectQuery }; // as above
     case REQUEST.checkpoint:
       return { type: 'checkpoint' };
     case REQUEST.restore:

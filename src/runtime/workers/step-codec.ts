@@ -25,7 +25,7 @@ import type {
 } from '#etcd/server/contract/step.ts';
 import { crashPointOf } from '#etcd/server/contract/crash-points.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
-import { decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
 import { TextReader, TextWriter } from '#runtime/workers/text-table.ts';
 
 const ITEM = {
@@ -214,7 +214,12 @@ function readItem(r: Reader, texts: TextReader): InboxItem {
     case ITEM.probed:
       return { type: 'probed', peer: readNode(r), micros: r.varint(), cause };
     case ITEM.complaint:
-      return { type: 'complaint', line: r.text() as LogLineName, fields: decodePlain(r.bytes()) as Readonly<Record<string, Plain>>, cause }; // as written above
+      return {
+        type: 'complaint',
+        line: r.text() as LogLineName,
+        fields: decodePlain(r.bytes()) as Readonly<Record<string, Serializable>>,
+        cause,
+      }; // as written above
     case ITEM.saved:
       return { type: 'saved', op: r.varint(), cause };
     case ITEM['election-timer']:
@@ -354,7 +359,7 @@ export function writeStepOutput(w: Writer, out: StepOutput): void {
   w.bytes(out.trace).varint(out.nextEvent);
   writeStatus(w, out.status);
   w.bool(out.cluster !== undefined);
-  if (out.cluster !== undefined) w.bytes(encodePlain(out.cluster as unknown as Plain)); // plain data without an index signature
+  if (out.cluster !== undefined) w.bytes(encodePlain(out.cluster as unknown as Serializable)); // plain data without an index signature
   writeHalt(w, out.halt);
 }
 

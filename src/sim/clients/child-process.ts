@@ -1,13 +1,13 @@
 /** Processes that programs started: their beginning, and signals from the terminal that reach them. */
 
 import type { EventId } from '#base/brand.ts';
-import type { AgendaItem } from '#sim/state/agenda.ts';
+import type { SimEvent } from '#sim/state/agenda.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { launchProcess, settleProcesses, stepProcess } from '#sim/clients/process.ts';
-import type { WorldCore } from '#sim/state/world-core.ts';
+import type { SimState } from '#sim/state/world-core.ts';
 
 /** The time of a `spawn` has come. */
-export function startChild(core: WorldCore, client: ClientActor, item: Extract<AgendaItem, { readonly type: 'spawn' }>): void {
+export function startChild(core: SimState, client: ClientActor, item: Extract<SimEvent, { readonly type: 'spawn' }>): void {
   const parent = client.processes.get(item.process);
   const child = parent?.children.get(item.child);
   if (parent === undefined || child?.waiting === undefined) return; // killed before it began
@@ -24,7 +24,7 @@ export function startChild(core: WorldCore, client: ClientActor, item: Extract<A
  * A signal from the terminal reaches the process and all that it started and whose output is its own. Children hear it
  * first.
  */
-export function signalGroup(core: WorldCore, client: ClientActor, name: string, signal: 'INT' | 'TERM', cause: EventId): void {
+export function signalGroup(core: SimState, client: ClientActor, name: string, signal: 'INT' | 'TERM', cause: EventId): void {
   const process = client.processes.get(name);
   if (process === undefined) return;
   if (signal === 'INT')

@@ -7,7 +7,7 @@ import type { ProgramEffect, ProgramEvent } from '#terminal/program.ts';
 import { millis, type EventId } from '#base/brand.ts';
 import type { ClientActor, Process } from '#sim/state/client.ts';
 import { toGrid } from '#sim/state/links.ts';
-import type { WorldCore } from '#sim/state/world-core.ts';
+import type { SimState } from '#sim/state/world-core.ts';
 import { HOME, resolvePath } from '#terminal/file-request.ts';
 
 const SPAWN_MICROS = millis(1);
@@ -22,7 +22,7 @@ type Effect<T extends ProgramEffect['type']> = Extract<ProgramEffect, { readonly
 const generation = (name: string): number => name.split('.').length;
 
 /** A path is a script among the machine's files, or a program in one of the usual folders. */
-function wordsOf(core: WorldCore, parent: Process, argv: readonly string[]): readonly string[] {
+function wordsOf(core: SimState, parent: Process, argv: readonly string[]): readonly string[] {
   const [program = '', ...args] = argv;
   if (!program.includes('/')) return argv;
   const found = core.files.do({ type: 'list', path: resolvePath(program, parent.env['PWD'] ?? HOME) });
@@ -30,7 +30,7 @@ function wordsOf(core: WorldCore, parent: Process, argv: readonly string[]): rea
 }
 
 /** Carries out a program's `spawn`. */
-export function spawnChild(core: WorldCore, client: ClientActor, parent: Process, asked: Effect<'spawn'>, cause: EventId): void {
+export function spawnChild(core: SimState, client: ClientActor, parent: Process, asked: Effect<'spawn'>, cause: EventId): void {
   const spawn = { ...asked, argv: wordsOf(core, parent, asked.argv) };
   const refusal = refuse(core, parent, spawn);
   if (refusal !== undefined) {
@@ -43,7 +43,7 @@ export function spawnChild(core: WorldCore, client: ClientActor, parent: Process
   core.agenda.add(at, { type: 'spawn', client: client.actor, process: parent.name, child: spawn.child, cause });
 }
 
-function refuse(core: WorldCore, parent: Process, { argv }: Effect<'spawn'>): string | undefined {
+function refuse(core: SimState, parent: Process, { argv }: Effect<'spawn'>): string | undefined {
   const [program = ''] = argv;
   if (!Object.hasOwn(core.programs, program)) return 'executable file not found in $PATH';
   const tooMany = parent.children.size >= CHILDREN_MAX || generation(parent.name) >= GENERATIONS_MAX;

@@ -10,25 +10,25 @@ import { unreachable } from '#base/assert.ts';
 import type { EventId } from '#base/brand.ts';
 import { extended } from '#base/plain.ts';
 import type { Reply } from '#etcd/server/contract/step.ts';
-import type { AgendaItem, CallItem, Flight } from '#sim/state/agenda.ts';
+import type { SimEvent, CallItem, InFlightMessage } from '#sim/state/agenda.ts';
 import { TAKEN_BYTES, type Call, type ClientActor } from '#sim/state/client.ts';
 import { startChild } from '#sim/clients/child-process.ts';
 import { stepProcess } from '#sim/clients/process.ts';
 import { repeatCall, repeatLater } from '#sim/network/retry-policy.ts';
-import { FROZEN_INBOX_MAX, type Slot } from '#sim/state/slot.ts';
+import { FROZEN_INBOX_MAX, type SimMember } from '#sim/state/slot.ts';
 import { urlAt } from '#sim/state/endpoint.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { greet } from '#sim/network/secure.ts';
 import { probePeers, tellConnections } from '#sim/network/probes.ts';
 import { confirmSnapshot, reportLoss, sendBreak, sendCallItem } from '#sim/network/sending.ts';
-import { clientOf, nowOf, slotOf, type WorldCore } from '#sim/state/world-core.ts';
+import { clientOf, nowOf, simMemberOf, type SimState } from '#sim/state/world-core.ts';
 
 /** gRPC codes after which nobody knows whether the request took effect. */
 const DEADLINE_EXCEEDED = 4;
 const UNAVAILABLE = 14;
 
 /** The member that an item is for, 0 if it is for a client. */
-function memberOf(item: AgendaItem): number {
+function memberOf(item: SimEvent): number {
   switch (item.type) {
     case 'peer':
     case 'call':
@@ -43,7 +43,7 @@ function memberOf(item: AgendaItem): number {
 }
 
 /** Delivers one item, now. */
-export function deliver(core: WorldCore, item: AgendaItem): void {
+export function deliver(core: SimState, item: SimEvent): void {
   if (item.type === 'swallowed') {
     reportLoss(core, item.flight, item.flight.lost?.reason ?? 'cut');
     return;
@@ -53,15 +53,15 @@ export function deliver(core: WorldCore, item: AgendaItem): void {
     return;
   }
   const member = memberOf(item);
-  if (member !== 0) deliverToMember(core, slotOf(core, member), item);
+  if (member !== 0) deliverToMember(core, simMemberOf(core, member), item);
   else deliverToClient(core, item);
 }
 
 /** What a full backlog keeps nevertheless: what is known to come at most a few times, and would be missed for good. */
-const isNeverDropped = (item: AgendaItem): boolean =>
+const isNeverDropped = (item: SimEvent): boolean =>
   item.type === 'saved' || (item.type === 'call' && (item.item.type === 'call-read' || item.item.type === 'call-cancel'));
 
-function deliverToMember(core: WorldCore, slot: Slot, item: AgendaItem): void {
+function deliverToMember(core: SimState, slot: SimMember, item: SimEvent): void {
   switch (slot.life) {
     case 'up':
       accept(core, slot, item);
@@ -81,7 +81,7 @@ function deliverToMember(core: WorldCore, slot: Slot, item: AgendaItem): void {
  * A connection to a member that does not run: the first piece of a call is refused, later ones find the call broken
  * anyway.
  */
-function refuse(core: WorldCore, item: CallItem, flight: Flight): void {
+function refuse(core: SimState, item: CallItem, flight: InFlightMessage): void {
   if (item.type !== 'call' && item.type !== 'http') return;
   const cause = core.events.emit('message-lost', nowOf(core), flight.sent, {
     from: flight.from,
@@ -92,7 +92,7 @@ function refuse(core: WorldCore, item: CallItem, flight: Flight): void {
   sendBreak(core, flight.to, item.id.client, item.id.call, 'refused', cause);
 }
 
-function accept(core: WorldCore, slot: Slot, item: AgendaItem): void {
+function accept(core: SimState, slot: SimMember, item: SimEvent): void {
   switch (item.type) {
     case 'peer': {
       const { flight, message, decision } = item;
@@ -137,14 +137,14 @@ function accept(core: WorldCore, slot: Slot, item: AgendaItem): void {
 /** What a client of gRPC says of a port that answers with HTTP/1. */
 const NO_GRPC = { message: 'error reading server preface: http2: frame too large', code: 1 };
 
-function speaksGrpc({ config }: Slot, endpoint: string): boolean {
+function speaksGrpc({ config }: SimMember, endpoint: string): boolean {
   const { peerPortHasGrpc } = versionRules(config);
   if (peerPortHasGrpc && config.settings?.metricsUrls === undefined) return true;
   const kind = urlAt(config, endpoint)?.kind;
   return kind === 'peer' ? peerPortHasGrpc : kind !== 'metrics';
 }
 
-function acceptCall(core: WorldCore, slot: Slot, item: CallItem, flight: Flight): void {
+function acceptCall(core: SimState, slot: SimMember, item: CallItem, flight: InFlightMessage): void {
   const { client, call: number } = item.id;
   const call = core.clients.get(client)?.calls.get(number);
   if (item.type === 'call' || item.type === 'http') {
@@ -173,9 +173,9 @@ function acceptCall(core: WorldCore, slot: Slot, item: CallItem, flight: Flight)
 
 /** The first piece of a program's call: the two ends must come together before the member hears of it. */
 function greetCall(
-  core: WorldCore,
-  slot: Slot,
-  { item, flight, call }: { readonly item: CallItem; readonly flight: Flight; readonly call: Call },
+  core: SimState,
+  slot: SimMember,
+  { item, flight, call }: { readonly item: CallItem; readonly flight: InFlightMessage; readonly call: Call },
 ): void {
   const { client } = item.id;
   const { endpoint, connection } = call;
@@ -203,7 +203,7 @@ function named(item: CallItem, client: string): CallItem {
 
 const withCause = (item: CallItem, cause: EventId): InboxItem => extended(item, { cause });
 
-function deliverToClient(core: WorldCore, item: AgendaItem): void {
+function deliverToClient(core: SimState, item: SimEvent): void {
   const client = clientFor(core, item);
   if (client === undefined) return;
   if (client.frozen) {
@@ -221,13 +221,13 @@ function deliverToClient(core: WorldCore, item: AgendaItem): void {
   else if (item.type === 'reply') acceptReply(core, client, item.reply, item.flight);
 }
 
-function clientFor(core: WorldCore, item: AgendaItem): ClientActor | undefined {
+function clientFor(core: SimState, item: SimEvent): ClientActor | undefined {
   if (item.type === 'timer' || item.type === 'spawn' || item.type === 'call-failed' || item.type === 'call-retry')
     return clientOf(core, item.client);
   return item.type === 'reply' ? core.clients.get(item.flight.to) : undefined;
 }
 
-function failCall(core: WorldCore, client: ClientActor, item: Extract<AgendaItem, { readonly type: 'call-failed' }>): void {
+function failCall(core: SimState, client: ClientActor, item: Extract<SimEvent, { readonly type: 'call-failed' }>): void {
   const call = client.calls.get(item.call);
   if (call === undefined) return;
   const cause = core.events.emit('call-failed', nowOf(core), item.cause, {
@@ -243,10 +243,10 @@ function failCall(core: WorldCore, client: ClientActor, item: Extract<AgendaItem
   stepProcess(core, client, call.process, { type: 'call', call: call.programCall, event: failureOf(item) }, cause);
 }
 
-const failureOf = ({ reason, why }: Extract<AgendaItem, { readonly type: 'call-failed' }>): CallEvent =>
+const failureOf = ({ reason, why }: Extract<SimEvent, { readonly type: 'call-failed' }>): CallEvent =>
   reason === 'refused' && why !== undefined ? { type: reason, why } : { type: reason };
 
-function acceptReply(core: WorldCore, client: ClientActor, reply: Reply, flight: Flight): void {
+function acceptReply(core: SimState, client: ClientActor, reply: Reply, flight: InFlightMessage): void {
   const call = client.calls.get(reply.id.call);
   if (call === undefined) return; // the client gave it up
   const cause = core.events.emit('call-delivered', nowOf(core), flight.sent, {
@@ -271,7 +271,7 @@ function acceptReply(core: WorldCore, client: ClientActor, reply: Reply, flight:
 }
 
 /** A client that reads a stream tells the member how far it is, so that more can come. */
-function takeBytes(core: WorldCore, client: ClientActor, call: Call, reply: Reply, cause: EventId): void {
+function takeBytes(core: SimState, client: ClientActor, call: Call, reply: Reply, cause: EventId): void {
   if (call.paced === true) return;
   if (reply.type !== 'http-body' && (reply.type !== 'message' || !isStream(call))) return;
   call.taken += reply.body.length;
@@ -309,14 +309,14 @@ function callEventOf(reply: Reply): CallEvent {
 }
 
 /** A frozen member runs on: what came meanwhile is delivered now, in order. */
-export function releaseMember(core: WorldCore, slot: Slot): void {
+export function releaseMember(core: SimState, slot: SimMember): void {
   const backlog = slot.backlog;
   slot.backlog = [];
   for (const item of backlog) deliverToMember(core, slot, item);
 }
 
 /** The same for a client. */
-export function releaseClient(core: WorldCore, client: ClientActor): void {
+export function releaseClient(core: SimState, client: ClientActor): void {
   const backlog = client.backlog;
   client.backlog = [];
   for (const item of backlog) deliver(core, item);

@@ -1,8 +1,8 @@
 /** Processes of clients: starting a program, giving it events, doing what it asks for. */
 
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
-import { present, unreachable } from '#base/assert.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
+import { assertDefined, unreachable } from '#base/assert.ts';
 import { millis, type EventId } from '#base/brand.ts';
 import { bytesOfText, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { encodePlain } from '#base/plain.ts';
@@ -17,7 +17,7 @@ import { memberTime } from '#sim/state/slot.ts';
 import { mayRepeat } from '#sim/network/retry-policy.ts';
 import { plainPort, someoneSpeaksTls } from '#sim/network/secure.ts';
 import { sendCallItem } from '#sim/network/sending.ts';
-import { clientNamed, nowOf, rememberExit, routeTo, type WorldCore } from '#sim/state/world-core.ts';
+import { clientNamed, nowOf, rememberExit, routeTo, type SimState } from '#sim/state/world-core.ts';
 
 /** A port that nobody listens on refuses after this long. */
 const REFUSE_MICROS = millis(1);
@@ -25,7 +25,7 @@ const REFUSE_MICROS = millis(1);
 const KILLED = 137;
 
 /** Starts a program; its name was checked when the command came in. */
-export function startProcess(core: WorldCore, command: Extract<WorldCommand, { readonly type: 'start' }>, cause: EventId): void {
+export function startProcess(core: SimState, command: Extract<SimCommand, { readonly type: 'start' }>, cause: EventId): void {
   const client = clientNamed(core, command.client);
   const stdin = command.stdin === undefined ? undefined : bytesOfText(command.stdin);
   launchProcess(core, client, { ...command, stdin }, undefined, cause);
@@ -33,13 +33,13 @@ export function startProcess(core: WorldCore, command: Extract<WorldCommand, { r
 }
 
 /** What a process begins with. Without `stdin` its standard input stays open. */
-type Beginning = Omit<Extract<WorldCommand, { readonly type: 'start' }>, 'type' | 'client' | 'stdin'> & {
+type Beginning = Omit<Extract<SimCommand, { readonly type: 'start' }>, 'type' | 'client' | 'stdin'> & {
   readonly stdin: Bytes | undefined;
 };
 
 /** Begins a process. What it does to others of this client waits for {@link settleProcesses}. */
-export function launchProcess(core: WorldCore, client: ClientActor, command: Beginning, parent: Parent | undefined, cause: EventId): void {
-  const program = present(core.programs[command.argv[0] ?? ''], () => `program ${command.argv[0] ?? ''}`);
+export function launchProcess(core: SimState, client: ClientActor, command: Beginning, parent: Parent | undefined, cause: EventId): void {
+  const program = assertDefined(core.programs[command.argv[0] ?? ''], () => `program ${command.argv[0] ?? ''}`);
   const event = client.events.emit('process-started', nowOf(core), cause, { process: command.process, argv: encodePlain(command.argv) });
   const { argv, env, columns } = command;
   const process = processFrom({
@@ -78,7 +78,7 @@ export function launchProcess(core: WorldCore, client: ClientActor, command: Beg
 }
 
 /** Gives a process an event; nothing happens if it has ended. */
-export function stepProcess(core: WorldCore, client: ClientActor, name: string, event: ProgramEvent, cause: EventId): void {
+export function stepProcess(core: SimState, client: ClientActor, name: string, event: ProgramEvent, cause: EventId): void {
   stepNow(core, client, name, event, cause);
   settleProcesses(core, client);
 }
@@ -87,27 +87,27 @@ export function stepProcess(core: WorldCore, client: ClientActor, name: string, 
  * Gives processes what others of their client did to them in this instant, until nothing is left. Starting one takes
  * time, so this ends.
  */
-export function settleProcesses(core: WorldCore, client: ClientActor): void {
+export function settleProcesses(core: SimState, client: ClientActor): void {
   for (let next = client.between.shift(); next !== undefined; next = client.between.shift())
     stepNow(core, client, next.process, next.event, next.cause);
 }
 
-function stepNow(core: WorldCore, client: ClientActor, name: string, event: ProgramEvent, cause: EventId): void {
+function stepNow(core: SimState, client: ClientActor, name: string, event: ProgramEvent, cause: EventId): void {
   const process = client.processes.get(name);
   if (process === undefined) return;
-  const program = present(core.programs[process.argv[0] ?? ''], () => `program ${process.argv[0] ?? ''}`);
+  const program = assertDefined(core.programs[process.argv[0] ?? ''], () => `program ${process.argv[0] ?? ''}`);
   take(core, client, process, program.step(process.state, event, memberTime(client, core.now)), cause);
 }
 
 /** Ends all processes of a client without asking them. */
-export function killClient(core: WorldCore, client: ClientActor, cause: EventId): void {
+export function killClient(core: SimState, client: ClientActor, cause: EventId): void {
   for (const process of Array.from(client.processes.values()))
     if (client.processes.has(process.name)) endProcess(core, client, process, KILLED, cause);
   client.backlog = [];
   client.between.length = 0;
 }
 
-function take(core: WorldCore, client: ClientActor, process: Process, step: ProgramStep, cause: EventId): void {
+function take(core: SimState, client: ClientActor, process: Process, step: ProgramStep, cause: EventId): void {
   process.state = step.state;
   for (const effect of step.effects) {
     if (!client.processes.has(process.name)) return;
@@ -115,7 +115,7 @@ function take(core: WorldCore, client: ClientActor, process: Process, step: Prog
   }
 }
 
-function perform(core: WorldCore, client: ClientActor, process: Process, effect: ProgramEffect, cause: EventId): void {
+function perform(core: SimState, client: ClientActor, process: Process, effect: ProgramEffect, cause: EventId): void {
   const at = nowOf(core);
   switch (effect.type) {
     case 'stdout':
@@ -173,7 +173,7 @@ function perform(core: WorldCore, client: ClientActor, process: Process, effect:
 
 type OpenEffect = Extract<ProgramEffect, { readonly type: 'open' | 'open-http' }>;
 
-function openCall(core: WorldCore, client: ClientActor, process: Process, effect: OpenEffect, cause: EventId): void {
+function openCall(core: SimState, client: ClientActor, process: Process, effect: OpenEffect, cause: EventId): void {
   const number = client.nextCall++;
   const id = { client: client.actor, call: number };
   const event = client.events.emit('call-opened', nowOf(core), cause, {
@@ -244,7 +244,7 @@ function openingOf(id: CallId, { method, body, token, requireLeader }: Extract<O
 
 /** A program has taken answers of a paced call: its member may send as much again. */
 function takeAnswers(
-  core: WorldCore,
+  core: SimState,
   client: ClientActor,
   process: Process,
   effect: Extract<ProgramEffect, { readonly type: 'take' }>,
@@ -259,7 +259,7 @@ function takeAnswers(
 
 type CallEffect = Extract<ProgramEffect, { readonly type: 'send' | 'half-close' | 'cancel' }>;
 
-function onCall(core: WorldCore, client: ClientActor, process: Process, effect: CallEffect, cause: EventId): void {
+function onCall(core: SimState, client: ClientActor, process: Process, effect: CallEffect, cause: EventId): void {
   const number = process.calls.get(effect.call);
   const call = number === undefined ? undefined : client.calls.get(number);
   if (call === undefined) return; // it ended before the program heard of it
@@ -283,7 +283,7 @@ function onCall(core: WorldCore, client: ClientActor, process: Process, effect: 
   );
 }
 
-function cancelCall(core: WorldCore, client: ClientActor, call: Call, cause: EventId): void {
+function cancelCall(core: SimState, client: ClientActor, call: Call, cause: EventId): void {
   core.listener.call?.(client, call.call, { type: 'cancel' }, nowOf(core));
   const sent = client.events.emit('call-cancelled', nowOf(core), cause, { process: call.process, call: call.call });
   client.calls.delete(call.call);
@@ -293,7 +293,7 @@ function cancelCall(core: WorldCore, client: ClientActor, call: Call, cause: Eve
 
 /** A child's output: the parent's own, or an event for it. */
 function tellParent(
-  core: WorldCore,
+  core: SimState,
   client: ClientActor,
   parent: Parent,
   effect: Extract<ProgramEffect, { readonly type: 'stdout' | 'stderr' }>,
@@ -307,13 +307,13 @@ function tellParent(
 }
 
 /** Ends a process without asking it. */
-export function killProcess(core: WorldCore, client: ClientActor, name: string, cause: EventId): void {
+export function killProcess(core: SimState, client: ClientActor, name: string, cause: EventId): void {
   const process = client.processes.get(name);
   if (process !== undefined) endProcess(core, client, process, KILLED, cause);
   settleProcesses(core, client);
 }
 
-function endProcess(core: WorldCore, client: ClientActor, process: Process, code: number, cause: EventId): void {
+function endProcess(core: SimState, client: ClientActor, process: Process, code: number, cause: EventId): void {
   for (const number of process.calls.values()) {
     const call = client.calls.get(number);
     if (call !== undefined) process.doubt = true;

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
-import { playInstant, playUntil } from '#sim/hosts/player.ts';
+import { runNextStep, advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
 import { TOY_KIND } from '#sim/testing/toy-member.ts';
 import { filerProgram, parentProgram } from '#sim/testing/toy-parent.ts';
 import { TOY_PROGRAMS } from '#sim/testing/toy-program.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 const PROGRAMS = { ...TOY_PROGRAMS, parent: parentProgram, filer: filerProgram };
 const A = '127.0.0.1:2379';
@@ -29,13 +29,13 @@ function run() {
       refused: (_at: number, message: string) => refused.push(message),
     },
   };
-  const world = World.begin(setup);
-  const submit = (command: WorldCommand) => {
-    expect(world.submit(command)).toMatchObject({ type: 'ok' });
-    playInstant(world, host);
+  const sim = Simulator.begin(setup);
+  const submit = (command: SimCommand) => {
+    expect(sim.submit(command)).toMatchObject({ type: 'ok' });
+    runNextStep(sim, host);
   };
   return {
-    world,
+    sim,
     host,
     setup,
     said,
@@ -44,11 +44,11 @@ function run() {
     start: (process: string, ...argv: string[]) => {
       submit({ type: 'start', process, client: 'you', argv, env: {}, stdin: undefined, columns: 0 });
     },
-    until: (millis: number) => playUntil(world, host, simTime(millis * 1000)),
+    until: (millis: number) => advanceTo(sim, host, simTime(millis * 1000)),
   };
 }
 
-const file = (action: 'write' | 'append' | 'remove' | 'mkdir' | 'rename', path: string, text = ''): WorldCommand => ({
+const file = (action: 'write' | 'append' | 'remove' | 'mkdir' | 'rename', path: string, text = ''): SimCommand => ({
   type: 'file',
   action,
   path,
@@ -110,14 +110,14 @@ describe('children of programs', () => {
 
 describe('files in a run', () => {
   it('a command writes what a program reads, and the other way round', () => {
-    const { world, start, submit, until, said } = run();
+    const { sim, start, submit, until, said } = run();
     submit(file('write', '/home/you/a', 'one'));
     submit(file('append', '/home/you/a', ' two'));
     start('p', 'filer', 'read', 'a');
     start('q', 'filer', 'write', './b', 'bee');
     until(20);
     expect(said).toContain('p: one two');
-    expect(world.core.files.do({ type: 'read', path: '/home/you/b' })).toMatchObject({ type: 'data' });
+    expect(sim.core.files.do({ type: 'read', path: '/home/you/b' })).toMatchObject({ type: 'data' });
   });
 
   it('a missing file and a member’s data directory are refused to programs in the words of the system', () => {
@@ -142,19 +142,19 @@ describe('files in a run', () => {
     const whole = run();
     whole.submit(file('write', '/home/you/a', 'one'));
     whole.start('p', 'parent', 'inherit', 'ask', A);
-    const { world, host, setup } = whole;
+    const { sim, host, setup } = whole;
     const taken: Uint8Array[] = [];
     for (let n = 0; n < 12; n++) {
-      taken.push(encodeCheckpoint(takeCheckpoint(world, host)));
-      playInstant(world, host);
+      taken.push(encodeCheckpoint(takeCheckpoint(sim, host)));
+      runNextStep(sim, host);
     }
-    playUntil(world, host, simTime(400_000));
+    advanceTo(sim, host, simTime(400_000));
     for (const bytes of taken) {
       const copyHost = new InProcessHost(TOY_KIND);
-      const copy = restoreCheckpoint({ ...setup, spec: world.spec(), listener: {} }, decodeCheckpoint(bytes), copyHost);
-      playUntil(copy, copyHost, simTime(400_000));
-      expect(copy.traceHash()).toEqual(world.traceHash());
-      expect(copy.save()).toEqual(world.save());
+      const copy = restoreCheckpoint({ ...setup, spec: sim.spec(), listener: {} }, decodeCheckpoint(bytes), copyHost);
+      advanceTo(copy, copyHost, simTime(400_000));
+      expect(copy.traceHash()).toEqual(sim.traceHash());
+      expect(copy.save()).toEqual(sim.save());
     }
   });
 });

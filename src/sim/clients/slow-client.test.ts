@@ -2,16 +2,16 @@ import { expect, it } from 'vitest';
 
 import { fromUtf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
-const at = (ms: number, command: WorldCommand): TimedCommand => ({ at: ms * 1000, command });
+const at = (ms: number, command: SimCommand): TimedCommand => ({ at: ms * 1000, command });
 const etcdctl = (ms: number, process: string, ...words: string[]): TimedCommand =>
   at(ms, { type: 'start', process, client: process, argv: ['etcdctl', ...words], env: {}, stdin: undefined, columns: 0 });
 
@@ -20,7 +20,7 @@ const PUTS_BEGIN = 3000;
 const THAW = PUTS_BEGIN + PUTS * 20 + 500;
 
 /** A watcher that stops reading while many large values are put, and reads on later. */
-function begin(stop: WorldCommand, goOn: WorldCommand) {
+function begin(stop: SimCommand, goOn: SimCommand) {
   const filler = 'x'.repeat(8000);
   const commands = [
     etcdctl(2500, 'watch', 'watch', '--prefix', 'k'),
@@ -38,31 +38,31 @@ function begin(stop: WorldCommand, goOn: WorldCommand) {
       },
     },
   };
-  return { setup, world: World.begin(setup), host: createEtcdHost(), out };
+  return { setup, sim: Simulator.begin(setup), host: createEtcdHost(), out };
 }
 
 const heard = (out: readonly string[]): number[] => [...out.join('').matchAll(/^(\d+) x/gm)].map(([, text]) => Number(text));
 const ALL = Array.from({ length: PUTS }, (_, i) => i);
 
-it.each<readonly [string, WorldCommand, WorldCommand]>([
+it.each<readonly [string, SimCommand, SimCommand]>([
   ['frozen and thawed', { type: 'freeze', nodes: ['watch'] }, { type: 'thaw', nodes: ['watch'] }],
   ['cut off and reached again', { type: 'isolate', nodes: ['watch'] }, { type: 'heal' }],
 ])(
   'a client that is %s hears of every event once, in order; meanwhile its member holds back what it cannot take',
   (_, stop, goOn) => {
-    const { setup, world, host, out } = begin(stop, goOn);
-    playUntil(world, host, simTime(THAW * 1000 - 1000));
+    const { setup, sim, host, out } = begin(stop, goOn);
+    advanceTo(sim, host, simTime(THAW * 1000 - 1000));
     expect(heard(out)).toEqual([]);
     const { watchers } = host.inspect(1, { type: 'watchers' }) as { readonly watchers: readonly { readonly state: string }[] }; // its answer
     expect(watchers.map(({ state }) => state)).toEqual(['victim']);
 
     const fresh = createEtcdHost();
-    const again = restoreCheckpoint(setup, decodeCheckpoint(encodeCheckpoint(takeCheckpoint(world, host))), fresh);
+    const again = restoreCheckpoint(setup, decodeCheckpoint(encodeCheckpoint(takeCheckpoint(sim, host))), fresh);
     const end = simTime((THAW + 2000) * 1000);
-    playUntil(world, host, end);
+    advanceTo(sim, host, end);
     expect(heard(out)).toEqual(ALL);
-    playUntil(again, fresh, end);
-    expect(again.traceHash()).toEqual(world.traceHash());
+    advanceTo(again, fresh, end);
+    expect(again.traceHash()).toEqual(sim.traceHash());
   },
   30_000,
 );

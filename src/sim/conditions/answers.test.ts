@@ -6,11 +6,11 @@ import { simTime } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { Condition } from '#sim/conditions/condition.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 /** Answers are plain data of the type that src/etcd/server/contract/inspection.ts gives for the question. */
 interface AnswerOf {
@@ -21,10 +21,10 @@ interface AnswerOf {
   readonly disk: DiskAnswer;
 }
 
-function look(condition: Condition, world: World, host: ReturnType<typeof createEtcdHost>): boolean {
+function look(condition: Condition, sim: Simulator, host: ReturnType<typeof createEtcdHost>): boolean {
   condition.played(undefined);
   for (;;) {
-    const found = condition.look(world);
+    const found = condition.look(sim);
     if (found.type === 'value') return found.holds;
     for (const q of found.questions) condition.answer(q, host.inspect(q.actor, q.inspection));
   }
@@ -34,19 +34,19 @@ function look(condition: Condition, world: World, host: ReturnType<typeof create
 function cluster(more: Partial<RunOptions> = {}) {
   let printed = '';
   const listener = { output: (_process: string, _stderr: boolean, data: Uint8Array) => (printed += fromUtf8(data)) };
-  const world = World.begin({ spec: newRunSpec(4, { ...defaultRunOptions(), ...more }), programs: PROGRAMS, listener });
+  const sim = Simulator.begin({ spec: newRunSpec(4, { ...defaultRunOptions(), ...more }), programs: PROGRAMS, listener });
   const host = createEtcdHost();
-  const run = (ms: number): void => playUntil(world, host, simTime(world.now + 1000 * ms));
+  const run = (ms: number): void => advanceTo(sim, host, simTime(sim.now + 1000 * ms));
   run(3000);
   let processes = 0;
   return {
-    world,
+    sim,
     run,
     /** Runs etcdctl against the first member; what it printed in `ms`. */
     etcdctl: (ms: number, ...words: string[]): string => {
       const process = `p${++processes}`;
       const before = printed.length;
-      world.submit({ type: 'start', process, client: 'c', argv: ['etcdctl', ...words], env: {}, stdin: undefined, columns: 0 });
+      sim.submit({ type: 'start', process, client: 'c', argv: ['etcdctl', ...words], env: {}, stdin: undefined, columns: 0 });
       run(ms);
       return printed.slice(before);
     },
@@ -55,17 +55,17 @@ function cluster(more: Partial<RunOptions> = {}) {
     holds: (text: string): boolean => {
       const parsed = parsePredicate(text);
       if (parsed.type === 'error') throw new Error(parsed.message);
-      return look(new Condition({ predicate: parsed.predicate, since: 'first-look' }), world, host);
+      return look(new Condition({ predicate: parsed.predicate, since: 'first-look' }), sim, host);
     },
   };
 }
 
 describe('a condition asks members what they really answer', () => {
   it('lead-changes: how often a leader appeared since the start', () => {
-    const { world, run, answer, holds } = cluster();
+    const { sim, run, answer, holds } = cluster();
     expect([1, 2, 3].map((actor) => answer(actor, 'raft').leaderChanges)).toEqual([1, 1, 1]);
     expect(holds('lead-changes = 1 on all')).toBe(true);
-    world.submit({ type: 'kill', nodes: ['leader'], powerLoss: false });
+    sim.submit({ type: 'kill', nodes: ['leader'], powerLoss: false });
     run(5000);
     expect(holds('lead-changes >= 2 on all')).toBe(true);
     expect(holds('lead-changes = 0 on any')).toBe(false);

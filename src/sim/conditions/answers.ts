@@ -4,16 +4,16 @@
  * question that has no answer yet is noted, the driver fetches it, and the condition is evaluated again.
  */
 
-import { evaluate, workingLeader, type PredicateMember, type PredicateWorld } from '#terminal/predicate/predicate-eval.ts';
-import type { Outcome, Predicate } from '#terminal/predicate/predicate.ts';
-import type { Inspection } from '#etcd/server/contract/step.ts';
+import { evaluate, workingLeader, type PredicateMember, type PredicateSim } from '#terminal/predicate/predicate-eval.ts';
+import type { JobStatus, Predicate } from '#terminal/predicate/predicate.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import { bytesOfText, EMPTY_BYTES, textOfBytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
-import { faultsInForce } from '#sim/faults/in-force.ts';
+import type { Serializable } from '#base/plain.ts';
+import { activeFaults } from '#sim/faults/in-force.ts';
 import { momentOf, type MomentEvents } from '#sim/conditions/moment-events.ts';
 import { clientOfProcess, type ProcessEnd } from '#sim/state/world-core.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** Keys under a prefix among which the owner is looked for. */
 const OWNER_KEYS_MAX = 1000;
@@ -21,10 +21,10 @@ const OWNER_KEYS_MAX = 1000;
 /** A question to a member that a condition cannot do without. */
 export interface Question {
   readonly actor: number;
-  readonly inspection: Inspection;
+  readonly inspection: InspectQuery;
 }
 
-export type Answers = Pick<ReadonlyMap<string, Plain>, 'get' | 'has'>;
+export type Answers = Pick<ReadonlyMap<string, Serializable>, 'get' | 'has'>;
 
 /** The key of a question in {@link Answers}. */
 export const questionKey = ({ actor, inspection }: Question): string => {
@@ -44,7 +44,7 @@ export type Evaluation =
 
 /** What a condition knows besides the present: what it saw before, and what checks found. */
 export interface ConditionMemory {
-  /** See {@link PredicateWorld.violations}. */
+  /** See {@link PredicateSim.violations}. */
   readonly violations: () => readonly string[];
   /** Roles at the look before, by member's number. */
   readonly roles: ReadonlyMap<number, string>;
@@ -57,15 +57,15 @@ export interface ConditionMemory {
 }
 
 /** Evaluates with the answers that there are; asks for those that are missing. */
-export function evaluateOn(world: World, predicate: Predicate, answers: Answers, memory: ConditionMemory): Evaluation {
-  const view = new WorldView(world, answers, memory);
+export function evaluateOn(sim: Simulator, predicate: Predicate, answers: Answers, memory: ConditionMemory): Evaluation {
+  const view = new SimView(sim, answers, memory);
   const holds = evaluate(predicate, view);
   return view.missing.length === 0 ? { type: 'value', holds } : { type: 'ask', questions: view.missing };
 }
 
 /** Members that ever started, as conditions see them, with their numbers. */
-function membersOf(world: World): readonly (PredicateMember & { readonly actor: number })[] {
-  return world.core.slots.flatMap(({ actor, name, life, status, cluster }) => {
+function membersOf(sim: Simulator): readonly (PredicateMember & { readonly actor: number })[] {
+  return sim.core.slots.flatMap(({ actor, name, life, status, cluster }) => {
     if (status === undefined) return [];
     const clusterSize = cluster?.members.length ?? 0;
     return [{ actor, name, alive: life === 'up' || life === 'frozen', frozen: life === 'frozen', status, clusterSize }];
@@ -73,22 +73,22 @@ function membersOf(world: World): readonly (PredicateMember & { readonly actor: 
 }
 
 /** Name of the working leader: live, and followed by a majority of the voters in its term. */
-export const leaderName = (world: World): string | undefined => workingLeader(membersOf(world))?.name;
+export const leaderName = (sim: Simulator): string | undefined => workingLeader(membersOf(sim))?.name;
 
 /** One evaluation's look at a world. */
-class WorldView implements PredicateWorld {
-  readonly #world: World;
+class SimView implements PredicateSim {
+  readonly #sim: Simulator;
   readonly #answers: Answers;
   readonly #memory: ConditionMemory;
   readonly #members: ReturnType<typeof membersOf>;
   #moment: MomentEvents | undefined;
   readonly missing: Question[] = [];
 
-  constructor(world: World, answers: Answers, memory: ConditionMemory) {
-    this.#world = world;
+  constructor(sim: Simulator, answers: Answers, memory: ConditionMemory) {
+    this.#sim = sim;
     this.#answers = answers;
     this.#memory = memory;
-    this.#members = membersOf(world);
+    this.#members = membersOf(sim);
   }
 
   members(): readonly PredicateMember[] {
@@ -100,7 +100,7 @@ class WorldView implements PredicateWorld {
   }
 
   /** Reads a field of an answer that is a record; undefined while it is not known. */
-  #ask(member: number, inspection: Inspection, field: string): Plain {
+  #ask(member: number, inspection: InspectQuery, field: string): Serializable {
     const question = { actor: this.#actor(member), inspection };
     const key = questionKey(question);
     if (!this.#answers.has(key)) {
@@ -110,9 +110,9 @@ class WorldView implements PredicateWorld {
     return fieldOf(this.#answers.get(key), field);
   }
 
-  #key(member: number, key: string): Plain {
+  #key(member: number, key: string): Serializable {
     const keys = this.#ask(member, { type: 'keys', key: bytesOfText(key), rangeEnd: EMPTY_BYTES, revision: 0, limit: 1 }, 'keys');
-    return Array.isArray(keys) ? (keys as readonly Plain[])[0] : undefined; // isArray forgets the items' type
+    return Array.isArray(keys) ? (keys as readonly Serializable[])[0] : undefined; // isArray forgets the items' type
   }
 
   keyValue(member: number, key: string): string | undefined {
@@ -135,7 +135,7 @@ class WorldView implements PredicateWorld {
     } as const;
     const keys = this.#ask(member, inspection, 'keys');
     let first: { readonly key: string; readonly revision: number } | undefined;
-    const list = Array.isArray(keys) ? (keys as readonly Plain[]) : []; // isArray forgets the items' type
+    const list = Array.isArray(keys) ? (keys as readonly Serializable[]) : []; // isArray forgets the items' type
     for (const found of list) {
       const [key, revision] = [fieldOf(found, 'key'), fieldOf(found, 'createRevision')];
       if (!(key instanceof Uint8Array) || typeof revision !== 'number') continue;
@@ -151,7 +151,7 @@ class WorldView implements PredicateWorld {
 
   entryTerm(member: number, index: number): number {
     const cells = this.#ask(member, { type: 'log', from: index, to: index }, 'cells');
-    const term = Array.isArray(cells) ? fieldOf((cells as readonly Plain[])[0], 'term') : undefined; // as above
+    const term = Array.isArray(cells) ? fieldOf((cells as readonly Serializable[])[0], 'term') : undefined; // as above
     return typeof term === 'number' ? term : 0;
   }
 
@@ -159,7 +159,7 @@ class WorldView implements PredicateWorld {
     const senders = from?.map((member) => this.#actor(member));
     const receivers = to?.map((member) => this.#actor(member));
     let count = 0;
-    for (const { item } of this.#world.core.agenda.entries()) {
+    for (const { item } of this.#sim.core.agenda.entries()) {
       if (item.type !== 'peer' || item.flight.kind !== kind) continue;
       if (senders?.includes(item.flight.from) === false || receivers?.includes(item.flight.to) === false) continue;
       count++;
@@ -168,9 +168,9 @@ class WorldView implements PredicateWorld {
   }
 
   faultsInForce(node: string | undefined): number {
-    const { core } = this.#world;
-    const member = core.slots[Number(node) - 1]?.name ?? (node === 'leader' ? leaderName(this.#world) : node);
-    return faultsInForce(core).filter(({ who }) => node === undefined || who === member).length;
+    const { core } = this.#sim;
+    const member = core.slots[Number(node) - 1]?.name ?? (node === 'leader' ? leaderName(this.#sim) : node);
+    return activeFaults(core).filter(({ who }) => node === undefined || who === member).length;
   }
 
   alarms(member: number): readonly string[] {
@@ -191,12 +191,12 @@ class WorldView implements PredicateWorld {
     return typeof value === 'number' ? value : 0;
   }
 
-  outcome(process: string): Outcome | undefined {
-    return outcomeOf(this.#world, process);
+  outcome(process: string): JobStatus | undefined {
+    return outcomeOf(this.#sim, process);
   }
 
-  outcomes(outcome: Outcome): number {
-    const { core } = this.#world;
+  outcomes(outcome: JobStatus): number {
+    const { core } = this.#sim;
     let count = 0;
     if (outcome === 'running') for (const client of core.clients.values()) count += client.processes.size;
     else for (const end of core.exits.values()) if (endOutcome(end) === outcome) count++;
@@ -213,7 +213,7 @@ class WorldView implements PredicateWorld {
   }
 
   #events(): MomentEvents {
-    this.#moment ??= momentOf(this.#world);
+    this.#moment ??= momentOf(this.#sim);
     return this.#moment;
   }
 
@@ -242,19 +242,19 @@ function metricOf(text: string, name: string): number {
   return Number(text.slice(start + name.length + 1, end === -1 ? undefined : end));
 }
 
-const endOutcome = (end: ProcessEnd): Outcome => (end.code === 0 ? 'ok' : end.doubt ? 'unknown' : 'failed');
+const endOutcome = (end: ProcessEnd): JobStatus => (end.code === 0 ? 'ok' : end.doubt ? 'unknown' : 'failed');
 
 /** What became of a process: its effect is unknown if it failed after a request of it may have taken effect. */
-export function outcomeOf(world: World, process: string): Outcome | undefined {
-  const end = world.core.exits.get(process);
+export function outcomeOf(sim: Simulator, process: string): JobStatus | undefined {
+  const end = sim.core.exits.get(process);
   if (end !== undefined) return endOutcome(end);
-  return clientOfProcess(world.core, process) === undefined ? undefined : 'running';
+  return clientOfProcess(sim.core, process) === undefined ? undefined : 'running';
 }
 
-function fieldOf(value: Plain | undefined, field: string): Plain {
+function fieldOf(value: Serializable | undefined, field: string): Serializable {
   if (typeof value !== 'object' || value === null || Array.isArray(value) || value instanceof Uint8Array) return undefined;
-  return (value as Readonly<Record<string, Plain>>)[field]; // what is left of Plain
+  return (value as Readonly<Record<string, Serializable>>)[field]; // what is left of Plain
 }
 
-const textsOf = (value: Plain): readonly string[] =>
-  Array.isArray(value) ? (value as readonly Plain[]).filter((v) => typeof v === 'string') : []; // isArray forgets the items' type
+const textsOf = (value: Serializable): readonly string[] =>
+  Array.isArray(value) ? (value as readonly Serializable[]).filter((v) => typeof v === 'string') : []; // isArray forgets the items' type

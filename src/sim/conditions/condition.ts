@@ -5,9 +5,9 @@
 
 import { hasMoments } from '#terminal/predicate/predicate-eval.ts';
 import type { Predicate } from '#terminal/predicate/predicate.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { evaluateOn, questionKey, type Answers, type Question } from '#sim/conditions/answers.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 export interface ConditionSetup {
   readonly predicate: Predicate;
@@ -27,11 +27,11 @@ export class Condition {
   readonly predicate: Predicate;
   readonly #since: ConditionSetup['since'];
   readonly #violations: () => readonly string[];
-  readonly #answers = new Map<string, { readonly actor: number; readonly answer: Plain }>();
+  readonly #answers = new Map<string, { readonly actor: number; readonly answer: Serializable }>();
   readonly #plain: Answers;
   #earlier = new Map<Predicate, Map<string, string>>();
   #roles = new Map<number, string>();
-  #world: World | undefined;
+  #sim: Simulator | undefined;
 
   constructor({ predicate, since, violations = NO_VIOLATIONS }: ConditionSetup) {
     this.predicate = predicate;
@@ -50,26 +50,26 @@ export class Condition {
     for (const [key, { actor }] of this.#answers) if (actors === undefined || actors.includes(actor)) this.#answers.delete(key);
   }
 
-  answer(question: Question, answer: Plain): void {
+  answer(question: Question, answer: Serializable): void {
     this.#answers.set(questionKey(question), { actor: question.actor, answer });
   }
 
   /** Looks at the world as it is. Another world than before is seen for the first time. */
-  look(world: World): Look {
-    this.#meet(world);
+  look(sim: Simulator): Look {
+    this.#meet(sim);
     const noted = new Map<Predicate, Map<string, string>>();
     const note = (statement: Predicate, subject: string, value: string): void => {
       const values = noted.get(statement) ?? new Map<string, string>();
       noted.set(statement, values.set(subject, value));
     };
-    const found = this.#evaluate(world, false, note);
+    const found = this.#evaluate(sim, false, note);
     if (found.type === 'ask') return { type: 'asks', questions: found.questions };
     for (const [statement, values] of noted) {
       const known = this.#earlier.get(statement);
       if (known === undefined || this.#since === 'last-look') this.#earlier.set(statement, values);
       else for (const [subject, value] of values) if (!known.has(subject)) known.set(subject, value);
     }
-    this.#roles = new Map(world.core.slots.map(({ actor, status }) => [actor, status?.role ?? '']));
+    this.#roles = new Map(sim.core.slots.map(({ actor, status }) => [actor, status?.role ?? '']));
     return found;
   }
 
@@ -77,19 +77,19 @@ export class Condition {
    * Whether it would hold now if nothing happened in this very instant. To be asked after a {@link look} that gave a
    * value.
    */
-  holdsWithoutMoment(world: World): boolean {
+  holdsWithoutMoment(sim: Simulator): boolean {
     if (!hasMoments(this.predicate)) return true;
-    const found = this.#evaluate(world, true, () => undefined);
+    const found = this.#evaluate(sim, true, () => undefined);
     // A question that only this way of looking has is about something that need not be known.
     return found.type === 'value' && found.holds;
   }
 
   #evaluate(
-    world: World,
+    sim: Simulator,
     momentless: boolean,
     note: (statement: Predicate, subject: string, value: string) => void,
   ): ReturnType<typeof evaluateOn> {
-    return evaluateOn(world, this.predicate, this.#plain, {
+    return evaluateOn(sim, this.predicate, this.#plain, {
       violations: this.#violations,
       roles: this.#roles,
       earlier: (statement, subject) => this.#earlier.get(statement)?.get(subject),
@@ -98,9 +98,9 @@ export class Condition {
     });
   }
 
-  #meet(world: World): void {
-    if (world === this.#world) return;
-    this.#world = world;
+  #meet(sim: Simulator): void {
+    if (sim === this.#sim) return;
+    this.#sim = sim;
     this.#answers.clear();
     this.#earlier = new Map();
     this.#roles = new Map();

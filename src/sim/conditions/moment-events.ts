@@ -8,7 +8,7 @@ import { eventActor } from '#base/brand.ts';
 import { RAFT_EVENTS } from '#etcd/raft/event.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import { decodeTrace, TRACE_SCHEMA, type TraceEvent } from '#etcd/trace/event.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** Kinds that `event` knows: those of the trace, and those of the Raft core's own events. */
 export const EVENT_KINDS: readonly string[] = [
@@ -32,8 +32,8 @@ interface Happened {
 }
 
 /** Reads the latest instant. Right after a restore nothing is known of it. */
-export function momentOf(world: World): MomentEvents {
-  const events: Happened[] = world.core.trace.blocksAt(world.now).flatMap((block) => decodeTrace(block).map(happenedBy));
+export function momentOf(sim: Simulator): MomentEvents {
+  const events: Happened[] = sim.core.trace.blocksAt(sim.now).flatMap((block) => decodeTrace(block).map(happenedBy));
   return {
     happened: (kind, actor) => events.some((e) => e.kind === kind && (actor === undefined || e.actors.includes(actor))),
     logged: (actor, line) => events.some(({ actors, event }) => event.type === 'log' && actors.includes(actor) && isLine(event, line)),

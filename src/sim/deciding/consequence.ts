@@ -1,9 +1,9 @@
 /** What a wrong decision can lead to: the guarantee that it puts at risk, by its name in docs/checkers.md, or none. */
 
-import type { Decision, Guarantee, OwnReason, QuestionKind } from '#base/decision.ts';
+import type { ManualAction, Guarantee, OwnReason, QuestionKind } from '#base/decision.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import type { OwnStep } from '#sim/deciding/own-step.ts';
-import type { Standing } from '#sim/deciding/question.ts';
+import type { PropertyStatus } from '#sim/deciding/question.ts';
 
 /**
  * Reasons against a vote that keep a term from having two leaders. That it has one already is none: a majority has
@@ -14,10 +14,10 @@ const ONE_VOTE: ReadonlySet<OwnReason> = new Set(['voted-for-other', 'lower-term
 /** @returns undefined if it costs time at most: nothing that was promised can break by it */
 export function guaranteeAtRisk(
   kind: QuestionKind,
-  { does, index = 0 }: Decision,
+  { does, index = 0 }: ManualAction,
   own: OwnStep,
   message: Message,
-  { status }: Standing,
+  { status }: PropertyStatus,
 ): Guarantee | undefined {
   switch (kind) {
     case 'vote':
@@ -50,5 +50,5 @@ export function guaranteeAtRisk(
 }
 
 /** Whether a candidate's log is older than the own one (paper §5.4.1). */
-const isBehind = (candidate: { readonly logTerm: number; readonly index: number }, own: Standing['status']): boolean =>
+const isBehind = (candidate: { readonly logTerm: number; readonly index: number }, own: PropertyStatus['status']): boolean =>
   candidate.logTerm < own.lastTerm || (candidate.logTerm === own.lastTerm && candidate.index < own.lastIndex);

@@ -7,7 +7,7 @@ import type { ProgramRegistry } from '#terminal/program.ts';
 import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
 import { openEnvelope } from '#etcd/server/contract/envelope.ts';
 import type { InboxItem, MemberStatus, StepInput } from '#etcd/server/contract/step.ts';
-import type { Decision, QuestionKind } from '#base/decision.ts';
+import type { ManualAction, QuestionKind } from '#base/decision.ts';
 import { DecodeError } from '#base/codec.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
@@ -15,15 +15,15 @@ import type { Message } from '#etcd/raft/message.ts';
 import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { ownStep, type OwnStep } from '#sim/deciding/own-step.ts';
-import { choicesFor, questionOf, type Standing } from '#sim/deciding/question.ts';
-import type { Flight } from '#sim/state/agenda.ts';
+import { choicesFor, questionOf, type PropertyStatus } from '#sim/deciding/question.ts';
+import type { InFlightMessage } from '#sim/state/agenda.ts';
 import type { MemberCheckpoint, RestoreInfo } from '#sim/state/node-host.ts';
 import { restoreInfo } from '#sim/world/checkpoint.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 
 /** A decision that a member is about to take. */
-export interface Question {
+export interface PendingDecision {
   /** The event that sent the message. */
   readonly event: number;
   /** Virtual µs at which the message arrives. */
@@ -31,25 +31,25 @@ export interface Question {
   readonly kind: QuestionKind;
   readonly message: Message;
   /** What the member is like when the message comes. */
-  readonly standing: Standing;
-  readonly choices: readonly Decision[];
+  readonly standing: PropertyStatus;
+  readonly choices: readonly ManualAction[];
   /** What it does if nobody decides otherwise. */
   readonly own: OwnStep;
 }
 
 interface Due {
-  readonly flight: Flight;
+  readonly flight: InFlightMessage;
   readonly message: Message | undefined;
   /** Somebody has decided otherwise already. */
   readonly isDecided: boolean;
 }
 
 /** What reaches a member from its peers in the next instant, in order. */
-function dueFor(world: World, actor: number): readonly Due[] {
-  const next = world.nextInstantAt();
-  if (next === undefined || world.core.slots[actor - 1]?.life !== 'up') return [];
+function dueFor(sim: Simulator, actor: number): readonly Due[] {
+  const next = sim.nextStepAt();
+  if (next === undefined || sim.core.slots[actor - 1]?.life !== 'up') return [];
   // Looked at before each instant, with many messages on their way: sorting is for those that are due.
-  const entries = world.core.agenda.entries().filter(({ at, item }) => {
+  const entries = sim.core.agenda.entries().filter(({ at, item }) => {
     return at <= next && item.type === 'peer' && item.flight.to === actor && item.flight.lost === undefined;
   });
   const sorted = entries.length < 2 ? entries : [...entries].sort((a, b) => a.at - b.at || a.seq - b.seq);
@@ -76,9 +76,9 @@ const isRoutine = (message: Message | undefined, term: number): boolean =>
  * Whether {@link nextQuestion} has to be asked before the next instant is played.
  * @param isAnswered whether somebody has said already what becomes of a message, by its event
  */
-export function mayBeAsked(world: World, actor: number, isAnswered: (event: number) => boolean): boolean {
-  const term = world.core.slots[actor - 1]?.status?.term ?? 0;
-  return dueFor(world, actor).some(({ flight, message, isDecided }) => !isDecided && !isAnswered(flight.sent) && !isRoutine(message, term));
+export function mayBeAsked(sim: Simulator, actor: number, isAnswered: (event: number) => boolean): boolean {
+  const term = sim.core.slots[actor - 1]?.status?.term ?? 0;
+  return dueFor(sim, actor).some(({ flight, message, isDecided }) => !isDecided && !isAnswered(flight.sent) && !isRoutine(message, term));
 }
 
 /**
@@ -86,14 +86,14 @@ export function mayBeAsked(world: World, actor: number, isAnswered: (event: numb
  * @param checkpoint the member as it is
  */
 export function nextQuestion(
-  world: World,
+  sim: Simulator,
   programs: ProgramRegistry,
   checkpoint: MemberCheckpoint,
   isAnswered: (event: number) => boolean,
-): Question | undefined {
+): PendingDecision | undefined {
   const { actor } = checkpoint;
-  const due = dueFor(world, actor);
-  const copy = World.restore({ spec: world.spec(), programs }, world.save());
+  const due = dueFor(sim, actor);
+  const copy = Simulator.restore({ spec: sim.spec(), programs }, sim.save());
   const how = restoreInfo(copy, actor);
   if (how === undefined || due.length === 0) return undefined;
   const { at, work } = copy.collect();
@@ -101,7 +101,7 @@ export function nextQuestion(
   const [op] = ops;
   // It is killed or started at this very instant: nobody decides anything then.
   if (op?.type !== 'step' || ops.length > 1) return undefined;
-  const member = new MemberCopy(checkpoint, how, op.input, world.core.slots[actor - 1]?.status);
+  const member = new MemberCopy(checkpoint, how, op.input, sim.core.slots[actor - 1]?.status);
   for (const item of op.input.items) {
     const place = item.type === 'peer' ? due[member.heard] : undefined;
     const isOpen = place?.message !== undefined && !place.isDecided && !isAnswered(place.flight.sent);
@@ -139,7 +139,7 @@ class MemberCopy {
   }
 
   /** Takes a message, and says what was to be decided about it; undefined for nothing. */
-  ask(item: InboxItem, message: Message): Omit<Question, 'event' | 'at'> | undefined {
+  ask(item: InboxItem, message: Message): Omit<PendingDecision, 'event' | 'at'> | undefined {
     const raft = this.#host.inspect(this.#actor, { type: 'raft' }) as unknown as RaftAnswer; // the answer to that question
     const standing = this.#status && { status: this.#status, raft };
     const events = this.take(item);

@@ -1,12 +1,12 @@
 /** What a member does with a message by itself, and why: read from the events of its Raft core, which took the step. */
 
-import type { Decision, OwnReason, QuestionKind } from '#base/decision.ts';
+import type { ManualAction, OwnReason, QuestionKind } from '#base/decision.ts';
 import type { RaftEvent, RaftEventType } from '#etcd/raft/event.ts';
 import type { Message } from '#etcd/raft/message.ts';
-import type { Standing } from '#sim/deciding/question.ts';
+import type { PropertyStatus } from '#sim/deciding/question.ts';
 
 export interface OwnStep {
-  readonly decision: Decision;
+  readonly decision: ManualAction;
   readonly reason: OwnReason;
 }
 
@@ -16,10 +16,10 @@ type EventOf<K extends RaftEventType> = Extract<RaftEvent, { readonly type: K }>
 const eventOf = <K extends RaftEventType>(events: readonly RaftEvent[], type: K): EventOf<K> | undefined =>
   events.find((event): event is EventOf<K> => event.type === type);
 const has = (events: readonly RaftEvent[], type: RaftEventType): boolean => events.some((event) => event.type === type);
-const own = (does: Decision['does'], reason: OwnReason): OwnStep => ({ decision: { does }, reason });
+const own = (does: ManualAction['does'], reason: OwnReason): OwnStep => ({ decision: { does }, reason });
 
 /** @returns undefined if the message asked for nothing after all */
-export function ownStep(kind: QuestionKind, message: Message, before: Standing, events: readonly RaftEvent[]): OwnStep | undefined {
+export function ownStep(kind: QuestionKind, message: Message, before: PropertyStatus, events: readonly RaftEvent[]): OwnStep | undefined {
   switch (kind) {
     case 'vote':
     case 'pre-vote':
@@ -63,7 +63,7 @@ function ofVote(events: readonly RaftEvent[]): OwnStep | undefined {
   return has(events, 'lower-term-ignored') ? own('ignore', 'lower-term') : undefined;
 }
 
-function ofCommit(message: Message, before: Standing, events: readonly RaftEvent[]): OwnStep {
+function ofCommit(message: Message, before: PropertyStatus, events: readonly RaftEvent[]): OwnStep {
   const advanced = eventOf(events, 'commit-advanced');
   if (advanced !== undefined) return { decision: { does: 'commit', index: advanced.index }, reason: 'majority' };
   const { commit } = before.status;
@@ -71,7 +71,7 @@ function ofCommit(message: Message, before: Standing, events: readonly RaftEvent
 }
 
 /** Up to where a majority of the voters has the log, once an acknowledgement is counted. */
-function majorityEnd(message: Message, { status, raft }: Standing): number {
+function majorityEnd(message: Message, { status, raft }: PropertyStatus): number {
   const acknowledged = message.type === 'MsgAppResp' ? message.index : 0;
   const ends = status.voters.map((voter) => {
     if (voter === status.id) return raft.stable;

@@ -5,10 +5,10 @@ import type { QuestionKind } from '#base/decision.ts';
 import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import type { Message, MessageType } from '#etcd/raft/message.ts';
-import { choicesFor, questionOf, type Standing } from '#sim/deciding/question.ts';
+import { choicesFor, questionOf, type PropertyStatus } from '#sim/deciding/question.ts';
 
 /** etcd-1 of three in term 3, with a log up to entry 9 of term 3, committed up to 8. */
-function standing(role: MemberStatus['role'], matches: readonly [number, number] = [8, 8]): Standing {
+function standing(role: MemberStatus['role'], matches: readonly [number, number] = [8, 8]): PropertyStatus {
   const progress = matches.map((match, i) => ({ id: BigInt(i + 2), match }));
   const status = { id: 1n, role, term: 3, commit: 8, lastIndex: 9, lastTerm: 3, voters: [1n, 2n, 3n] };
   return { status, raft: { progress: role === 'leader' ? progress : [], stable: 9, votes: [] } } as unknown as {
@@ -52,7 +52,7 @@ describe('a message', () => {
 
 describe('the choices', () => {
   it('of a commit are where it is and wherever a log is known to end', () => {
-    const indexes = (answer: Message, at: Standing): readonly (number | undefined)[] =>
+    const indexes = (answer: Message, at: PropertyStatus): readonly (number | undefined)[] =>
       choicesFor('commit', answer, at).map(({ index }) => index);
     expect(indexes(message('MsgAppResp', { index: 9 }), standing('leader'))).toEqual([8, 9]);
     const far = standing('leader', [8, 10]);

@@ -3,19 +3,19 @@
  * the leader that it follows, an acknowledgement that is known already.
  */
 
-import type { Decision, QuestionKind } from '#base/decision.ts';
+import type { ManualAction, QuestionKind } from '#base/decision.ts';
 import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import type { Message, MsgApp, MsgAppResp, MsgHeartbeat, MsgSnap, MsgVoteResp } from '#etcd/raft/message.ts';
 
 /** What a member knows of itself when the message comes. */
-export interface Standing {
+export interface PropertyStatus {
   readonly status: MemberStatus;
   readonly raft: RaftAnswer;
 }
 
 /** The question, or undefined if there is none to decide. */
-export function questionOf(message: Message, standing: Standing): QuestionKind | undefined {
+export function questionOf(message: Message, standing: PropertyStatus): QuestionKind | undefined {
   const { term, role, voters } = standing.status;
   switch (message.type) {
     case 'MsgVote':
@@ -66,7 +66,7 @@ function ofLeader(message: MsgApp | MsgHeartbeat | MsgSnap, status: MemberStatus
   return message.entries.length === 0 && (atEnd || message.index <= commit) ? undefined : 'append';
 }
 
-function ofAnswer(message: MsgAppResp, { status, raft }: Standing): QuestionKind | undefined {
+function ofAnswer(message: MsgAppResp, { status, raft }: PropertyStatus): QuestionKind | undefined {
   const peer = raft.progress.find(({ id }) => id === message.from);
   if (peer === undefined) return undefined;
   if (message.reject) return message.index > peer.match ? 'refused' : undefined;
@@ -80,7 +80,7 @@ const INDEXES_MAX = 4;
  * Up to where somebody may think that the log is committed: where it is, and wherever some member's log is known to
  * reach.
  */
-function commitsFor(message: MsgAppResp, { status, raft }: Standing): readonly Decision[] {
+function commitsFor(message: MsgAppResp, { status, raft }: PropertyStatus): readonly ManualAction[] {
   const known = raft.progress.map(({ id, match }) => (id === message.from ? Math.max(match, message.index) : match));
   const ends = [...new Set([...known, status.lastIndex])].filter((index) => index > status.commit).sort((a, b) => a - b);
   return [status.commit, ...ends.slice(1 - INDEXES_MAX)].map((index) => ({ does: 'commit', index }));
@@ -90,9 +90,9 @@ function commitsFor(message: MsgAppResp, { status, raft }: Standing): readonly D
  * What a member can do with the message, in the order in which it is offered. The right one is among them, wherever
  * that is.
  */
-export function choicesFor(kind: QuestionKind, message: Message, standing: Standing): readonly Decision[] {
+export function choicesFor(kind: QuestionKind, message: Message, standing: PropertyStatus): readonly ManualAction[] {
   const { lastIndex } = standing.status;
-  const plain = (...names: readonly Decision['does'][]): readonly Decision[] => names.map((does) => ({ does }));
+  const plain = (...names: readonly ManualAction['does'][]): readonly ManualAction[] => names.map((does) => ({ does }));
   switch (kind) {
     case 'vote':
     case 'pre-vote':
@@ -125,4 +125,4 @@ export function choicesFor(kind: QuestionKind, message: Message, standing: Stand
   }
 }
 
-export const isSameDecision = (a: Decision, b: Decision): boolean => a.does === b.does && a.index === b.index;
+export const isSameDecision = (a: ManualAction, b: ManualAction): boolean => a.does === b.does && a.index === b.index;

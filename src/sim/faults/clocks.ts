@@ -3,9 +3,9 @@
 import type { EventId } from '#base/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { toGrid } from '#sim/state/links.ts';
-import { memberTime, type Slot } from '#sim/state/slot.ts';
+import { memberTime, type SimMember } from '#sim/state/slot.ts';
 import { settingText } from '#sim/run/setting-text.ts';
-import { nowOf, type WorldCore } from '#sim/state/world-core.ts';
+import { nowOf, type SimState } from '#sim/state/world-core.ts';
 
 interface ClockChange {
   readonly rate?: number;
@@ -16,7 +16,7 @@ interface ClockChange {
  * From now on a clock runs at another rate, which all that its owner times feels, or tells a time of day that is off by
  * so much more.
  */
-export function changeClock(core: WorldCore, owner: Slot | ClientActor, change: ClockChange, cause: EventId): void {
+export function changeClock(core: SimState, owner: SimMember | ClientActor, change: ClockChange, cause: EventId): void {
   const setting = settingText({ rate: change.rate, jump: change.jumpMicros === undefined ? undefined : `${change.jumpMicros}us` });
   core.events.emit('clock-changed', nowOf(core), cause, { member: owner.actor, setting });
   const { clock } = owner;
@@ -39,7 +39,7 @@ export function changeClock(core: WorldCore, owner: Slot | ClientActor, change: 
 }
 
 /** The clock tells the right time again and runs at the right rate. */
-export function mendClock(core: WorldCore, owner: Slot | ClientActor, cause: EventId): void {
+export function healClock(core: SimState, owner: SimMember | ClientActor, cause: EventId): void {
   const { rate, offset } = owner.clock;
   if (rate === 1 && offset === 0) return;
   changeClock(core, owner, { ...(rate === 1 ? {} : { rate: 1 }), ...(offset === 0 ? {} : { jumpMicros: -offset }) }, cause);

@@ -60,7 +60,7 @@ describe('a crash point (etcd: gofail)', () => {
     expect(run.failure).toBeUndefined();
     const reached = run.events.filter((e) => e.type === 'crash-point-reached');
     expect(reached).toMatchObject([{ point, powerLoss: false }]);
-    expect(run.world.core.slots.map((s) => s.life)).toEqual(['up', 'up', 'up']);
+    expect(run.sim.core.slots.map((s) => s.life)).toEqual(['up', 'up', 'up']);
   });
 
   it('lets stand what was sent before, and nothing after it happens: a leader that dies between send and flush has its entry on the followers', () => {

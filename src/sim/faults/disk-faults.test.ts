@@ -89,7 +89,7 @@ describe('a torn write', () => {
     expect(run.failure).toBeUndefined();
     const lines = run.events.flatMap((e) => (e.type === 'log' && [82, 83, 84].includes(e.line) ? [e.message] : []));
     expect(lines).toEqual(['repairing', 'repaired', 'repaired WAL']);
-    expect(run.world.core.slots[0]?.disk.tear).toBeUndefined();
+    expect(run.sim.core.slots[0]?.disk.tear).toBeUndefined();
   });
 
   it('every byte at which it may be torn is recovered from', () => {

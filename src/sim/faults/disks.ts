@@ -8,23 +8,23 @@ import type { SaveRequest } from '#etcd/server/contract/step.ts';
 import type { EventId } from '#base/brand.ts';
 import { settingText } from '#sim/run/setting-text.ts';
 import { drawLatency } from '#sim/state/links.ts';
-import type { DiskFate } from '#sim/state/node-host.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import { nowOf, type WorldCore } from '#sim/state/world-core.ts';
+import type { DiskOnExit } from '#sim/state/node-host.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { nowOf, type SimState } from '#sim/state/world-core.ts';
 import type { FlipPlace } from '#etcd/wal/disk-faults.ts';
 
 /** Bytes of an unflushed write that a power loss may leave behind, at most. */
 const TORN_BYTES_MAX = 4096;
 
 /** A disk operation begins: it completes after its target's latency, after the ones before it. */
-export function scheduleSave(core: WorldCore, slot: Slot, save: SaveRequest): void {
+export function scheduleSave(core: SimState, slot: SimMember, save: SaveRequest): void {
   const latency = drawLatency(slot.latency[save.target], slot.random);
   const at = (slot.busyUntil[save.target] = Math.max(core.now, slot.busyUntil[save.target]) + latency);
   core.agenda.add(at, { type: 'saved', member: slot.actor, incarnation: slot.incarnation, op: save.op, cause: save.event });
 }
 
 /** Changes what is wrong with a member's disk, or damages what lies there. */
-export function changeDisk(core: WorldCore, slot: Slot, settings: DiskSettings, cause: EventId): void {
+export function changeDisk(core: SimState, slot: SimMember, settings: DiskSettings, cause: EventId): void {
   const { walLatency, backendLatency, full, failFsync, tear, corrupt, corruptFile = 'wal' } = settings;
   if (walLatency !== undefined) slot.latency.wal = walLatency;
   if (backendLatency !== undefined) slot.latency.backend = backendLatency;
@@ -47,13 +47,13 @@ export function changeDisk(core: WorldCore, slot: Slot, settings: DiskSettings, 
 }
 
 /** Tells the host of a process that ended by itself, before anything else is done with its disk. */
-export function settleFate(slot: Slot): void {
+export function settleFate(slot: SimMember): void {
   if (slot.fate !== undefined) slot.ops.push({ type: 'kill', disk: slot.fate });
   slot.fate = undefined;
 }
 
 /** What a loss of power leaves of what was not flushed: what was asked for, or chance. */
-export function lossOfPower(slot: Slot): DiskFate {
+export function lossOfPower(slot: SimMember): DiskOnExit {
   const { tear } = slot.disk;
   if (tear === undefined)
     return { type: 'power-loss', keepBytes: slot.random.nextBelow(2) === 0 ? 0 : slot.random.nextBelow(TORN_BYTES_MAX) };

@@ -4,36 +4,36 @@
  */
 
 import type { EventId } from '#base/brand.ts';
-import { mendClock } from '#sim/faults/clocks.ts';
+import { healClock } from '#sim/faults/clocks.ts';
 import { changeDisk } from '#sim/faults/disks.ts';
 import { disarmMember, thawClient, thawMember } from '#sim/faults/processes.ts';
 import { sameLatency } from '#sim/state/links.ts';
-import type { Slot } from '#sim/state/slot.ts';
+import type { SimMember } from '#sim/state/slot.ts';
 import { settleLinks } from '#sim/network/sending.ts';
-import { nowOf, type WorldCore } from '#sim/state/world-core.ts';
+import { nowOf, type SimState } from '#sim/state/world-core.ts';
 
-export function healNetwork(core: WorldCore, cause: EventId): void {
+export function healNetwork(core: SimState, cause: EventId): void {
   core.links.heal();
   core.events.emit('network-healed', nowOf(core), cause, {});
   settleLinks(core);
 }
 
 /** The network, disks, clocks and armed crash points; whoever is frozen thaws. */
-export function healAll(core: WorldCore, cause: EventId): void {
+export function healAll(core: SimState, cause: EventId): void {
   healNetwork(core, cause);
   for (const slot of core.slots) {
-    mendDisk(core, slot, cause);
-    mendClock(core, slot, cause);
+    healDisk(core, slot, cause);
+    healClock(core, slot, cause);
     if (slot.life === 'frozen') thawMember(core, slot, cause);
     if (slot.life === 'up') disarmMember(core, slot, cause);
   }
   for (const client of core.clients.values()) {
-    mendClock(core, client, cause);
+    healClock(core, client, cause);
     if (client.frozen) thawClient(core, client, cause);
   }
 }
 
-function mendDisk(core: WorldCore, slot: Slot, cause: EventId): void {
+function healDisk(core: SimState, slot: SimMember, cause: EventId): void {
   const { full, failFsync, tear } = slot.disk;
   const { walLatency, backendLatency } = core.options;
   const settings = {

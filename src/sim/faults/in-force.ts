@@ -3,8 +3,8 @@
 import { timeText } from '#terminal/text/time-text.ts';
 import { rangeText } from '#terminal/world-command-line.ts';
 import { isPlain, sameLatency, type Link } from '#sim/state/links.ts';
-import type { MemberClock, Slot } from '#sim/state/slot.ts';
-import { actorName, type WorldCore } from '#sim/state/world-core.ts';
+import type { MemberClock, SimMember } from '#sim/state/slot.ts';
+import { actorName, type SimState } from '#sim/state/world-core.ts';
 
 export interface FaultInForce {
   /** A member or client by name, or `network`. */
@@ -13,7 +13,7 @@ export interface FaultInForce {
   readonly what: string;
 }
 
-export function faultsInForce(core: Readonly<WorldCore>): readonly FaultInForce[] {
+export function activeFaults(core: Readonly<SimState>): readonly FaultInForce[] {
   const { sides } = core.links;
   const partition = sides.map((side) => side.map((actor) => actorName(core, actor)).join(',')).join(' / ');
   return [
@@ -24,7 +24,7 @@ export function faultsInForce(core: Readonly<WorldCore>): readonly FaultInForce[
   ];
 }
 
-function linkText(core: Readonly<WorldCore>, link: Link): string {
+function linkText(core: Readonly<SimState>, link: Link): string {
   const { cut, latency, loss, duplicate, reorder, bandwidth } = link;
   const percent = (share: number): string => `${Number((share * 100).toFixed(3))}%`;
   return [
@@ -38,7 +38,7 @@ function linkText(core: Readonly<WorldCore>, link: Link): string {
   ].join(' ');
 }
 
-function memberFaults({ options }: Readonly<WorldCore>, { latency, disk, armed, clock }: Slot): readonly string[] {
+function memberFaults({ options }: Readonly<SimState>, { latency, disk, armed, clock }: SimMember): readonly string[] {
   return [
     ...(sameLatency(latency.wal, options.walLatency) ? [] : [`disk latency ${rangeText(latency.wal)}`]),
     ...(sameLatency(latency.backend, options.backendLatency) ? [] : [`disk backend-latency ${rangeText(latency.backend)}`]),

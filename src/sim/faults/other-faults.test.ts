@@ -35,7 +35,7 @@ describe('clocks', () => {
     const jumped = lines('play clock etcd-2 --jump=-5s');
     const rated = lines('play clock etcd-2 --rate 1');
     expect(jumped.failure).toBeUndefined();
-    expect(jumped.world.core.slots[1]?.clock).toMatchObject({ rate: 1, offset: -5_000_000 });
+    expect(jumped.sim.core.slots[1]?.clock).toMatchObject({ rate: 1, offset: -5_000_000 });
     const member = (run: ReturnType<typeof playLines>) => run.events.filter((e) => e.type === 'raft').map((e) => e.at);
     expect(member(jumped)).toEqual(member(rated));
   });
@@ -139,7 +139,7 @@ describe('election timers', () => {
     const run = playLines(...BOOT, `play timers ${mode}`, 'play step');
     expect(run.failure).toBeUndefined();
     expect(run.events.flatMap((e) => (e.type === 'timer-set' ? [e.ticks] : []))).toEqual(ticks);
-    const [, second, third] = run.world.core.slots.map((s) => s.status?.electionTimeout);
+    const [, second, third] = run.sim.core.slots.map((s) => s.status?.electionTimeout);
     expect([second, third]).toEqual(ticks);
   });
 
@@ -204,7 +204,7 @@ describe('a process that is asked to end', () => {
   it('hands its leadership over first, long before an election timeout', () => {
     const run = playLines(...BOOT, 'play kill etcd-1 --term', 'play run 400ms', 'etcdctl put a 1 --endpoints=127.0.0.1:2479', 'expect OK');
     expect(run.failure).toBeUndefined();
-    const [first, ...others] = run.world.core.slots;
+    const [first, ...others] = run.sim.core.slots;
     expect(first?.life).toBe('dead');
     expect(others.filter((slot) => slot.status?.role === 'leader')).toHaveLength(1);
   });
@@ -220,6 +220,6 @@ describe('a process that is asked to end', () => {
       'etcdctl put a 1',
     );
     expect(run.failure).toBeUndefined();
-    expect(run.world.core.slots.map((slot) => slot.life)).toEqual(['up', 'up', 'up']);
+    expect(run.sim.core.slots.map((slot) => slot.life)).toEqual(['up', 'up', 'up']);
   });
 });

@@ -9,17 +9,17 @@ import type { EventId } from '#base/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { lossOfPower, settleFate } from '#sim/faults/disks.ts';
 import { releaseClient, releaseMember } from '#sim/clients/delivery.ts';
-import { databaseIn, memberTime, SOUND_DISK, wallOffset, type Slot } from '#sim/state/slot.ts';
-import type { DiskFate } from '#sim/state/node-host.ts';
+import { databaseIn, memberTime, SOUND_DISK, wallOffset, type SimMember } from '#sim/state/slot.ts';
+import type { DiskOnExit } from '#sim/state/node-host.ts';
 import { refusePeers } from '#sim/network/peer-tls.ts';
 import { loseInbound, reportLoss, sendBreak } from '#sim/network/sending.ts';
-import { nowOf, routeTo, type WorldCore } from '#sim/state/world-core.ts';
+import { nowOf, routeTo, type SimState } from '#sim/state/world-core.ts';
 
 /**
  * Starts a member's process on its disk, in this instant.
  * @param config with what holds for this start only
  */
-export function startMember(core: WorldCore, slot: Slot, cause: EventId, config: MemberConfig = slot.config): void {
+export function startMember(core: SimState, slot: SimMember, cause: EventId, config: MemberConfig = slot.config): void {
   settleFate(slot);
   slot.life = 'up';
   slot.crash = undefined;
@@ -46,7 +46,7 @@ export function startMember(core: WorldCore, slot: Slot, cause: EventId, config:
  * What the first of a member's peers that can be reached says of the cluster; etcd asks them in the order of their
  * URLs.
  */
-function remoteOf(core: WorldCore, slot: Slot, { initialCluster, name }: MemberConfig): RemoteCluster | undefined {
+function remoteOf(core: SimState, slot: SimMember, { initialCluster, name }: MemberConfig): RemoteCluster | undefined {
   const urls = initialCluster.flatMap((member) => (member.name === name ? [] : member.peerUrls)).toSorted();
   for (const url of urls) {
     const peer = core.slots[routeTo(core, url) - 1];
@@ -60,22 +60,22 @@ function remoteOf(core: WorldCore, slot: Slot, { initialCluster, name }: MemberC
 }
 
 /** Ends a member's process; its connections break. */
-export function killMember(core: WorldCore, slot: Slot, powerLoss: boolean, cause: EventId): void {
-  const disk: DiskFate = powerLoss ? lossOfPower(slot) : { type: 'keep' };
+export function killMember(core: SimState, slot: SimMember, powerLoss: boolean, cause: EventId): void {
+  const disk: DiskOnExit = powerLoss ? lossOfPower(slot) : { type: 'keep' };
   const event = core.events.emit('member-killed', nowOf(core), cause, { member: slot.actor, powerLoss });
   slot.ops.push({ type: 'kill', disk });
   endMember(core, slot, 'dead', event);
 }
 
 /** A member's process is to die when it next comes to a point. */
-export function armMember(core: WorldCore, slot: Slot, point: CrashPoint, powerLoss: boolean, cause: EventId): void {
+export function armMember(core: SimState, slot: SimMember, point: CrashPoint, powerLoss: boolean, cause: EventId): void {
   const event = core.events.emit('crash-point-armed', nowOf(core), cause, { member: slot.actor, point, powerLoss });
   slot.armed = { point, powerLoss };
   slot.inbox.push({ type: 'arm', point, cause: event });
 }
 
 /** Takes that back. */
-export function disarmMember(core: WorldCore, slot: Slot, cause: EventId): void {
+export function disarmMember(core: SimState, slot: SimMember, cause: EventId): void {
   if (slot.armed === undefined) return;
   const event = core.events.emit('crash-point-armed', nowOf(core), cause, { member: slot.actor, point: '', powerLoss: false });
   slot.armed = undefined;
@@ -83,7 +83,7 @@ export function disarmMember(core: WorldCore, slot: Slot, cause: EventId): void 
 }
 
 /** Takes away a member's disk; a running one is ended first. The new one is sound. */
-export function wipeMember(core: WorldCore, slot: Slot, cause: EventId): void {
+export function wipeMember(core: SimState, slot: SimMember, cause: EventId): void {
   const event = core.events.emit('member-wiped', nowOf(core), cause, { member: slot.actor });
   slot.ops.push({ type: 'kill', disk: { type: 'wipe' } });
   slot.fate = undefined;
@@ -96,7 +96,7 @@ export function wipeMember(core: WorldCore, slot: Slot, cause: EventId): void {
 }
 
 /** A member stopped by itself, because something failed, it was removed, or it came to a crash point. */
-export function haltMember(core: WorldCore, slot: Slot, halt: Halt): void {
+export function haltMember(core: SimState, slot: SimMember, halt: Halt): void {
   const { type, message: reason, event: from } = halt;
   const at = nowOf(core);
   const { armed } = slot;
@@ -118,7 +118,7 @@ export function haltMember(core: WorldCore, slot: Slot, halt: Halt): void {
   } else endMember(core, slot, 'crashed', core.events.emit('member-crashed', at, from, { member: slot.actor, reason }));
 }
 
-function endMember(core: WorldCore, slot: Slot, life: 'dead' | 'crashed', cause: EventId): void {
+function endMember(core: SimState, slot: SimMember, life: 'dead' | 'crashed', cause: EventId): void {
   slot.life = life;
   slot.wakeAt = undefined;
   slot.armed = undefined;
@@ -141,30 +141,30 @@ function endMember(core: WorldCore, slot: Slot, life: 'dead' | 'crashed', cause:
 }
 
 /** Stops a member's process in its tracks (SIGSTOP): its clock runs on, what comes waits. */
-export function freezeMember(core: WorldCore, slot: Slot, cause: EventId): void {
+export function freezeMember(core: SimState, slot: SimMember, cause: EventId): void {
   core.events.emit('member-frozen', nowOf(core), cause, { member: slot.actor });
   slot.life = 'frozen';
 }
 
-export function thawMember(core: WorldCore, slot: Slot, cause: EventId): void {
+export function thawMember(core: SimState, slot: SimMember, cause: EventId): void {
   core.events.emit('member-thawed', nowOf(core), cause, { member: slot.actor });
   slot.life = 'up';
   releaseMember(core, slot);
 }
 
-export function freezeClient(core: WorldCore, client: ClientActor, cause: EventId): void {
+export function freezeClient(core: SimState, client: ClientActor, cause: EventId): void {
   core.events.emit('member-frozen', nowOf(core), cause, { member: client.actor });
   client.frozen = true;
 }
 
-export function thawClient(core: WorldCore, client: ClientActor, cause: EventId): void {
+export function thawClient(core: SimState, client: ClientActor, cause: EventId): void {
   core.events.emit('member-thawed', nowOf(core), cause, { member: client.actor });
   client.frozen = false;
   releaseClient(core, client);
 }
 
 /** The member's election timer fires in this instant; or, to step down, a leader's that has heard from nobody. */
-export function forceTimeout(core: WorldCore, slot: Slot, stepDown: boolean, cause: EventId): void {
+export function forceTimeout(core: SimState, slot: SimMember, stepDown: boolean, cause: EventId): void {
   const event = core.events.emit('timeout-forced', nowOf(core), cause, { member: slot.actor });
   slot.inbox.push({ type: 'election-timeout', cause: event, ...(stepDown ? { stepDown } : {}) });
 }
@@ -173,7 +173,7 @@ export function forceTimeout(core: WorldCore, slot: Slot, stepDown: boolean, cau
  * Election timers begin anew: to fire together, or as far apart as the timeout allows, in the order of the members'
  * numbers.
  */
-export function setTimers(core: WorldCore, slots: readonly Slot[], mode: 'align' | 'spread', cause: EventId): void {
+export function setTimers(core: SimState, slots: readonly SimMember[], mode: 'align' | 'spread', cause: EventId): void {
   for (const [i, slot] of slots.entries()) {
     const { electionMicros, heartbeatMicros } = slot.config;
     const least = Math.round(electionMicros / heartbeatMicros);

@@ -3,15 +3,15 @@
 import type { Plan } from '#sim/state/plan.ts';
 import { fromBase64 } from '#base/text/base64.ts';
 import type { PlainFileRequest } from '#terminal/file-request.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { doRequest } from '#sim/files/process-files.ts';
-import { nowOf, type WorldCore } from '#sim/state/world-core.ts';
+import { nowOf, type SimState } from '#sim/state/world-core.ts';
 
-type FileCommand = Extract<WorldCommand, { readonly type: 'file' }>;
+type FileCommand = Extract<SimCommand, { readonly type: 'file' }>;
 
 /** Whether it succeeds is known only when it is applied: who gives the command looks then. */
-export function planFile(core: WorldCore, command: FileCommand): Plan {
+export function planFile(core: SimState, command: FileCommand): Plan {
   const request = requestOf(command);
   if (typeof request === 'string') return { type: 'error', message: request };
   return {

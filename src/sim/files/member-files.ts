@@ -7,8 +7,8 @@
 import { HOME, resolvePath, type FileAnswer } from '#terminal/file-request.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Files } from '#sim/state/files.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import { isRunning, type WorldCore } from '#sim/state/world-core.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { isRunning, type SimState } from '#sim/state/world-core.ts';
 
 /** The folder inside a data directory that holds `wal` and `snap`. */
 export const MEMBER_FOLDER = 'member';
@@ -17,7 +17,7 @@ export const MEMBER_FOLDER = 'member';
 export const dataDirectory = (dataDir: string): string => resolvePath(dataDir, HOME);
 
 /** Where a machine keeps a data directory: in front of the names of its files on the disk. */
-export function folderOf(slot: Slot, directory: string): string {
+export function folderOf(slot: SimMember, directory: string): string {
   const number = slot.directories.indexOf(directory);
   return number <= 0 ? '' : `dir-${number}/`;
 }
@@ -27,9 +27,9 @@ export function folderOf(slot: Slot, directory: string): string {
  * itself). What lies beside `member` in it is the machine's.
  */
 export function memberPath(
-  core: WorldCore,
+  core: SimState,
   path: string,
-): { readonly slot: Slot; readonly directory: string; readonly within: string } | undefined {
+): { readonly slot: SimMember; readonly directory: string; readonly within: string } | undefined {
   for (const slot of core.slots) {
     for (const directory of ownDirectories(slot)) {
       if (path === directory) return { slot, directory, within: '' };
@@ -40,7 +40,7 @@ export function memberPath(
 }
 
 /** The data directories whose `member` goes where a path goes: it is that folder, or lies above it. */
-export function directoriesUnder(core: WorldCore, path: string): readonly { readonly slot: Slot; readonly directory: string }[] {
+export function directoriesUnder(core: SimState, path: string): readonly { readonly slot: SimMember; readonly directory: string }[] {
   return core.slots.flatMap((slot) =>
     ownDirectories(slot)
       .filter((directory) => `${directory}/${MEMBER_FOLDER}/`.startsWith(`${path}/`))
@@ -49,13 +49,13 @@ export function directoriesUnder(core: WorldCore, path: string): readonly { read
 }
 
 /** The data directory that a path lies in directly, if the machine has no folder for it yet. */
-export function missingFolder(core: WorldCore, path: string): string | undefined {
+export function missingFolder(core: SimState, path: string): string | undefined {
   const folder = resolvePath('..', path);
   return memberPath(core, folder)?.within === '' && core.files.do({ type: 'list', path: folder }).type === 'error' ? folder : undefined;
 }
 
 /** Absolute paths of directories that hold data, and of the one that its process has. */
-export function ownDirectories(slot: Slot): readonly string[] {
+export function ownDirectories(slot: SimMember): readonly string[] {
   const present = dataDirectory(slot.config.dataDir);
   return isRunning(slot) && !slot.begun.includes(present) ? [...slot.begun, present] : slot.begun;
 }
@@ -66,12 +66,12 @@ export const DATABASE = `${MEMBER_FOLDER}/snap/db`;
 /**
  * Reads a file for a program. A member's database is its own: a shell copies it, a program that looks at it is told so.
  */
-export function readForProgram(core: WorldCore, path: string): FileAnswer {
+export function readForProgram(core: SimState, path: string): FileAnswer {
   if (memberPath(core, path)?.within !== DATABASE) return core.files.do({ type: 'read', path });
   return { type: 'error', code: 'EINVAL', message: 'its member has it open: look at a copy, which cp makes' };
 }
 
-export const isMemberPath = (core: WorldCore, path: string): boolean => memberPath(core, path) !== undefined;
+export const isMemberPath = (core: SimState, path: string): boolean => memberPath(core, path) !== undefined;
 
 /** One file of a data directory, by its name on a member's disk. */
 export interface DirectoryFile {

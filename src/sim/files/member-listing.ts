@@ -3,10 +3,10 @@
 import { fileFailure, resolvePath, type FileAnswer, type FolderEntry } from '#terminal/file-request.ts';
 import type { DiskAnswer } from '#etcd/server/contract/inspection.ts';
 import { MEMBER_FOLDER, ownDirectories } from '#sim/files/member-files.ts';
-import type { WorldCore } from '#sim/state/world-core.ts';
+import type { SimState } from '#sim/state/world-core.ts';
 
 /** Data directories that lie directly in a folder. */
-export function memberFoldersIn(core: WorldCore, folder: string): readonly FolderEntry[] {
+export function memberFoldersIn(core: SimState, folder: string): readonly FolderEntry[] {
   return core.slots.flatMap((slot) =>
     ownDirectories(slot)
       .filter((path) => resolvePath('..', path) === folder)

@@ -2,8 +2,8 @@
 
 import { resolvePath } from '#terminal/file-request.ts';
 import { isMemberPath, memberPath } from '#sim/files/member-files.ts';
-import { databaseIn, setDatabase, type Slot } from '#sim/state/slot.ts';
-import { isRunning, type WorldCore } from '#sim/state/world-core.ts';
+import { databaseIn, setDatabase, type SimMember } from '#sim/state/slot.ts';
+import { isRunning, type SimState } from '#sim/state/world-core.ts';
 
 interface Move {
   readonly path: string;
@@ -11,7 +11,7 @@ interface Move {
 }
 
 /** Whose directory it is, if it can go there. */
-export function movableOwner(core: WorldCore, { path, to }: Move): Slot | undefined {
+export function movableOwner(core: SimState, { path, to }: Move): SimMember | undefined {
   const place = memberPath(core, path);
   if (place?.within !== '' || isRunning(place.slot) || isMemberPath(core, to)) return undefined;
   const above = core.files.do({ type: 'list', path: resolvePath('..', to) });
@@ -23,7 +23,7 @@ export function movableOwner(core: WorldCore, { path, to }: Move): Slot | undefi
 }
 
 /** The files stay in their folder of the member's disk, which gets the other path. @returns whether it was done */
-export function moveDirectory(core: WorldCore, { path, to }: Move): boolean {
+export function moveDirectory(core: SimState, { path, to }: Move): boolean {
   const slot = movableOwner(core, { path, to });
   if (slot === undefined) return false;
   const swapped = (one: string): string => (one === path ? to : one === to ? path : one);

@@ -7,7 +7,7 @@ import type { ClientActor, Process } from '#sim/state/client.ts';
 import { restoreDirectory } from '#sim/files/restore-directory.ts';
 import { directoriesUnder, folderOf, isMemberPath, memberPath, missingFolder, readForProgram } from '#sim/files/member-files.ts';
 import { snapshotAnswer } from '#sim/files/snapshot-requests.ts';
-import { isRunning, nowOf, type WorldCore } from '#sim/state/world-core.ts';
+import { isRunning, nowOf, type SimState } from '#sim/state/world-core.ts';
 import { storageAnswer } from '#sim/files/storage-version.ts';
 import { moveDirectory } from '#sim/files/move-directory.ts';
 import { listWithin } from '#sim/files/member-listing.ts';
@@ -19,7 +19,7 @@ export const absolute = (request: PlainFileRequest, cwd: string): PlainFileReque
     : { ...request, path: resolvePath(request.path, cwd) };
 
 /** Does a request with absolute paths. Members' data directories are theirs alone. */
-export function doRequest(core: WorldCore, request: PlainFileRequest): FileAnswer {
+export function doRequest(core: SimState, request: PlainFileRequest): FileAnswer {
   if (request.type === 'read') return readForProgram(core, request.path);
   if (request.type === 'list') return listForProgram(core, request.path);
   if (request.type === 'remove' && isRemovable(core, request)) return removeDirectories(core, request.path);
@@ -31,25 +31,25 @@ export function doRequest(core: WorldCore, request: PlainFileRequest): FileAnswe
 }
 
 /** Of a member's files a program sees only that there is a database. */
-function listForProgram(core: WorldCore, path: string): FileAnswer {
+function listForProgram(core: SimState, path: string): FileAnswer {
   const place = memberPath(core, path);
   return place === undefined ? core.files.do({ type: 'list', path }) : listWithin(place.within, [{ name: 'snap/db', bytes: 0 }]);
 }
 
 /** Whether a change is one of a member's files. */
-export function touchesMember(core: WorldCore, request: PlainFileRequest): boolean {
+export function touchesMember(core: SimState, request: PlainFileRequest): boolean {
   if (request.type === 'mkdir' && request.parents && memberPath(core, request.path)?.within === '') return false;
   if (isMemberPath(core, request.path) || (request.type === 'rename' && isMemberPath(core, request.to))) return true;
   return (request.type === 'rename' || request.type === 'remove') && directoriesUnder(core, request.path).length > 0;
 }
 
 /** Whether it is `rm -r` of whole data directories, of members that do not run. */
-export function isRemovable(core: WorldCore, request: Extract<PlainFileRequest, { readonly type: 'remove' }>): boolean {
+export function isRemovable(core: SimState, request: Extract<PlainFileRequest, { readonly type: 'remove' }>): boolean {
   const found = request.recursive ? directoriesUnder(core, request.path) : [];
   return found.length > 0 && !found.some(({ slot }) => isRunning(slot)) && core.files.wouldRefuse(request)?.code !== 'EROFS';
 }
 
-function removeDirectories(core: WorldCore, path: string): FileAnswer {
+function removeDirectories(core: SimState, path: string): FileAnswer {
   for (const { slot, directory } of directoriesUnder(core, path)) {
     slot.ops.push({ type: 'kill', disk: { type: 'keep' } }, { type: 'files', folder: folderOf(slot, directory), files: [] });
     slot.begun = slot.begun.filter((other) => other !== directory);
@@ -61,7 +61,7 @@ function removeDirectories(core: WorldCore, path: string): FileAnswer {
 
 /** Carries out a program's `file` effect and queues the answer. */
 export function doFile(
-  core: WorldCore,
+  core: SimState,
   client: ClientActor,
   process: Process,
   effect: Extract<ProgramEffect, { readonly type: 'file' }>,

@@ -6,26 +6,26 @@ import { encodeDatabase, encodeSnapshotFile } from '#etcd/server/snapshot/file.t
 import { simTime } from '#base/brand.ts';
 import { restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 import { doRequest } from '#sim/files/process-files.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { restoreDirectory } from '#sim/files/restore-directory.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 const spec = newRunSpec(3, { ...defaultRunOptions(), nodes: 3 });
 const HOME = '/home/you';
 
 function begin() {
   const host = createEtcdHost();
-  const world = World.begin({ spec, programs: PROGRAMS });
-  playUntil(world, host, simTime(3_000_000));
-  const config = world.core.slots[0]?.config;
+  const sim = Simulator.begin({ spec, programs: PROGRAMS });
+  advanceTo(sim, host, simTime(3_000_000));
+  const config = sim.core.slots[0]?.config;
   if (config === undefined) throw new Error('a member');
   const file = encodeSnapshotFile(encodeDatabase(encodeImage(freshMachine(config)), 0));
-  world.core.files.do({ type: 'write', path: `${HOME}/s.db`, data: file, append: false });
-  return { host, world, core: world.core };
+  sim.core.files.do({ type: 'write', path: `${HOME}/s.db`, data: file, append: false });
+  return { host, sim, core: sim.core };
 }
 
 const request = (n: number, more: Partial<RestoreRequest> = {}): RestoreRequest => ({
@@ -44,18 +44,18 @@ const request = (n: number, more: Partial<RestoreRequest> = {}): RestoreRequest 
 
 describe('etcdutl snapshot restore, as the machine does it', () => {
   it("leaves a data directory among the files, which is the member's as soon as a process starts on it", () => {
-    const { world, host, core } = begin();
+    const { sim, host, core } = begin();
     for (const n of [1, 2, 3]) expect(restoreDirectory(core, request(n), HOME)).toMatchObject({ type: 'restored' });
     expect(core.files.do({ type: 'list', path: `${HOME}/new-1.etcd/member/snap` })).toMatchObject({
       entries: [{ name: '0000000000000001-0000000000000003.snap' }, { name: 'db' }],
     });
-    world.submit({ type: 'kill', nodes: ['all'], powerLoss: false });
+    sim.submit({ type: 'kill', nodes: ['all'], powerLoss: false });
     for (const n of [1, 2, 3]) {
       const { name, peerUrls, initialCluster, initialClusterToken, dataDir } = request(n);
       const clientUrls = [`http://127.0.0.1:${2279 + 100 * n}`];
-      world.submit({ type: 'launch', flags: { name, peerUrls, clientUrls, initialCluster, initialClusterToken, dataDir } });
+      sim.submit({ type: 'launch', flags: { name, peerUrls, clientUrls, initialCluster, initialClusterToken, dataDir } });
     }
-    playUntil(world, host, simTime(8_000_000));
+    advanceTo(sim, host, simTime(8_000_000));
     expect(core.files.do({ type: 'list', path: `${HOME}/new-1.etcd` }).type).toBe('error');
     const ids = new Set(core.slots.map((s) => s.cluster?.id));
     expect(ids.size).toBe(1);
@@ -69,24 +69,24 @@ describe('etcdutl snapshot restore, as the machine does it', () => {
     });
     // And a checkpoint holds all of it.
     const again = createEtcdHost();
-    const copy = restoreCheckpoint({ spec: world.spec(), programs: PROGRAMS }, takeCheckpoint(world, host), again);
-    playUntil(copy, again, simTime(10_000_000));
-    playUntil(world, host, simTime(10_000_000));
-    expect(copy.traceHash()).toEqual(world.traceHash());
+    const copy = restoreCheckpoint({ spec: sim.spec(), programs: PROGRAMS }, takeCheckpoint(sim, host), again);
+    advanceTo(copy, again, simTime(10_000_000));
+    advanceTo(sim, host, simTime(10_000_000));
+    expect(copy.traceHash()).toEqual(sim.traceHash());
   });
 
   it("may take the place of a member's data directory that was removed", () => {
-    const { world, host, core } = begin();
+    const { sim, host, core } = begin();
     const path = `${HOME}/etcd-1.etcd`;
     expect(doRequest(core, { type: 'remove', path, recursive: true })).toMatchObject({ type: 'error', code: 'EROFS' });
-    world.submit({ type: 'kill', nodes: ['all'], powerLoss: false });
-    playUntil(world, host, simTime(3_100_000));
+    sim.submit({ type: 'kill', nodes: ['all'], powerLoss: false });
+    advanceTo(sim, host, simTime(3_100_000));
     expect(doRequest(core, { type: 'remove', path, recursive: true })).toEqual({ type: 'done' });
     const alone = { initialCluster: [{ name: 'etcd-1', peerUrls: ['http://127.0.0.1:2380'] }] };
     expect(restoreDirectory(core, request(1, { dataDir: 'r.etcd', ...alone }), HOME)).toMatchObject({ type: 'restored' });
     expect(doRequest(core, { type: 'rename', path: `${HOME}/r.etcd`, to: path })).toEqual({ type: 'done' });
-    world.submit({ type: 'restart', nodes: ['etcd-1'] });
-    playUntil(world, host, simTime(8_000_000));
+    sim.submit({ type: 'restart', nodes: ['etcd-1'] });
+    advanceTo(sim, host, simTime(8_000_000));
     expect(core.slots[0]?.cluster?.members.map((m) => m.peerUrls)).toEqual([['http://127.0.0.1:2380']]);
     expect(core.slots[0]?.status?.role).toBe('leader');
   });

@@ -10,12 +10,12 @@ import { refuseRestore, restoreSnapshot } from '#etcd/server/start/restore.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { isMemberPath, MEMBER_FOLDER, readForProgram } from '#sim/files/member-files.ts';
 import { memberConfig } from '#sim/run/options.ts';
-import type { WorldCore } from '#sim/state/world-core.ts';
+import type { SimState } from '#sim/state/world-core.ts';
 
 const failed = (message: string, isBegun = false): RestoreAnswer => ({ type: 'refused', message, isBegun });
 
 /** Does a restore, or says why it cannot be done; then nothing has changed. @param cwd where relative paths begin */
-export function restoreDirectory(core: WorldCore, request: RestoreRequest, cwd: string): RestoreAnswer {
+export function restoreDirectory(core: SimState, request: RestoreRequest, cwd: string): RestoreAnswer {
   const { name, peerUrls, initialCluster, initialClusterToken } = request;
   const place = { name, peerUrls, clientUrls: [], initialCluster, initialClusterToken, initialClusterState: 'new' as const };
   const config = memberConfig(core.seed, { ...core.options, profile: newestRelease(core) }, place);
@@ -49,7 +49,7 @@ export function restoreDirectory(core: WorldCore, request: RestoreRequest, cwd: 
 }
 
 function writeAll(
-  core: WorldCore,
+  core: SimState,
   folder: string,
   files: readonly { readonly name: string; readonly bytes: Uint8Array }[],
 ): string | undefined {

@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
 
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 /** One member and a client that types. */
 class Session {
   readonly #host = createEtcdHost();
-  readonly #world: World;
+  readonly #sim: Simulator;
   readonly #said = new Map<string, { stdout: string; stderr: string }>();
   #count = 0;
 
   constructor() {
-    this.#world = World.begin({
+    this.#sim = Simulator.begin({
       spec: newRunSpec(7, { ...defaultRunOptions(), nodes: 1, profile: '3.4.23' }),
       programs: PROGRAMS,
       listener: {
@@ -32,12 +32,12 @@ class Session {
   }
 
   #play(ms: number): void {
-    playUntil(this.#world, this.#host, simTime(this.#world.now + 1000 * ms));
+    advanceTo(this.#sim, this.#host, simTime(this.#sim.now + 1000 * ms));
   }
 
   run(...argv: readonly string[]): { readonly stdout: string; readonly stderr: string } {
     const process = `p${++this.#count}`;
-    const started = this.#world.submit({ type: 'start', process, client: 'c', argv, env: {}, stdin: '', columns: 0 });
+    const started = this.#sim.submit({ type: 'start', process, client: 'c', argv, env: {}, stdin: '', columns: 0 });
     expect(started.type).not.toBe('error');
     this.#play(1000);
     return this.#said.get(process) ?? { stdout: '', stderr: '' };

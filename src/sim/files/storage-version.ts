@@ -8,12 +8,12 @@ import { OLDEST_STORAGE } from '#etcd/server/state/parts.ts';
 import { DecodeError } from '#base/codec.ts';
 import { DATABASE, memberPath } from '#sim/files/member-files.ts';
 import { databaseIn, directoryOf, setDatabase } from '#sim/state/slot.ts';
-import { isRunning, type WorldCore } from '#sim/state/world-core.ts';
+import { isRunning, type SimState } from '#sim/state/world-core.ts';
 
 const invalid = (message: string): FileAnswer => ({ type: 'error', code: 'EINVAL', message });
 
 /** The path is absolute. */
-export function storageAnswer(core: WorldCore, { path, set }: Omit<StorageRequest, 'type'>): FileAnswer {
+export function storageAnswer(core: SimState, { path, set }: Omit<StorageRequest, 'type'>): FileAnswer {
   const place = memberPath(core, path);
   if (place === undefined) return ofRestored(core, `${path}/${DATABASE}`, set);
   const { slot, within } = place;
@@ -36,7 +36,7 @@ export function storageAnswer(core: WorldCore, { path, set }: Omit<StorageReques
 }
 
 /** A directory that no member has started on: its database has the storage version in place of the cluster's. */
-function ofRestored(core: WorldCore, path: string, set: string | undefined): FileAnswer {
+function ofRestored(core: SimState, path: string, set: string | undefined): FileAnswer {
   const file = core.files.do({ type: 'read', path });
   const config = core.slots[0]?.config;
   if (file.type !== 'data' || config === undefined) return file;

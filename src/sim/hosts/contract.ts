@@ -6,31 +6,31 @@
  */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
-import type { Inspection } from '#etcd/server/contract/step.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { AssertionError, assert } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';
-import { encodePlain, type Plain } from '#base/plain.ts';
+import { encodePlain, type Serializable } from '#base/plain.ts';
 import { equalBytes } from '#base/bytes.ts';
 import { decodeCheckpoint, encodeCheckpoint, restoreInfo } from '#sim/world/checkpoint.ts';
 import type { MemberCheckpoint, MemberResult, MemberWork, RestoreInfo, SyncNodeHost } from '#sim/state/node-host.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 /** A call to the host under test; `fresh` disposes of it and makes a new one on empty disks. */
 export type HostCall =
   | { readonly type: 'fresh' }
   | { readonly type: 'perform'; readonly work: readonly MemberWork[] }
-  | { readonly type: 'inspect'; readonly actor: number; readonly question: Inspection }
+  | { readonly type: 'inspect'; readonly actor: number; readonly question: InspectQuery }
   | { readonly type: 'checkpoint'; readonly actor: number }
   | { readonly type: 'restore'; readonly checkpoint: MemberCheckpoint; readonly how: RestoreInfo };
 
 export type HostAnswer =
   | { readonly type: 'done' }
   | { readonly type: 'results'; readonly results: readonly MemberResult[] }
-  | { readonly type: 'inspected'; readonly answer: Plain }
+  | { readonly type: 'inspected'; readonly answer: Serializable }
   | { readonly type: 'checkpointed'; readonly checkpoint: MemberCheckpoint };
 
 type Case = Generator<HostCall, void, HostAnswer>;
@@ -49,7 +49,7 @@ export interface ContractSetup {
 }
 
 const END = simTime(6_000_000);
-const at = (ms: number, command: WorldCommand): TimedCommand => ({ at: ms * 1000, command });
+const at = (ms: number, command: SimCommand): TimedCommand => ({ at: ms * 1000, command });
 
 /** Kills, a loss of power, a wipe, a freeze and a partition. */
 const FAULTS: readonly TimedCommand[] = [
@@ -107,16 +107,16 @@ function specOf(commands: readonly TimedCommand[]): RunSpec {
   return { ...newRunSpec(11, defaultRunOptions()), commands: [...commands].sort((a, b) => a.at - b.at) };
 }
 
-function* playTo(world: World, until: number): Case {
-  for (let next = world.nextInstantAt(); next !== undefined && next <= until; next = world.nextInstantAt()) {
-    const answer = yield { type: 'perform', work: world.collect().work };
+function* playTo(sim: Simulator, until: number): Case {
+  for (let next = sim.nextStepAt(); next !== undefined && next <= until; next = sim.nextStepAt()) {
+    const answer = yield { type: 'perform', work: sim.collect().work };
     if (answer.type !== 'results') throw new AssertionError(`work was answered with ${answer.type}`);
-    world.complete(answer.results);
+    sim.complete(answer.results);
   }
-  world.advanceTo(simTime(until));
+  sim.advanceTo(simTime(until));
 }
 
-function expectSame(what: string, here: World, there: World): void {
+function expectSame(what: string, here: Simulator, there: Simulator): void {
   assert(
     here.traceHash().hash === there.traceHash().hash,
     () =>
@@ -126,11 +126,11 @@ function expectSame(what: string, here: World, there: World): void {
 
 /** The cases. Each leaves the host under test in any state. */
 export function nodeHostContract(setup: ContractSetup): readonly ContractCase[] {
-  const begin = (commands: readonly TimedCommand[]): World => World.begin({ spec: specOf(commands), programs: setup.programs });
-  const referenceRun = (commands: readonly TimedCommand[]): World => {
-    const world = begin(commands);
-    playUntil(world, setup.reference(), END);
-    return world;
+  const begin = (commands: readonly TimedCommand[]): Simulator => Simulator.begin({ spec: specOf(commands), programs: setup.programs });
+  const referenceRun = (commands: readonly TimedCommand[]): Simulator => {
+    const sim = begin(commands);
+    advanceTo(sim, setup.reference(), END);
+    return sim;
   };
   return [
     { name: 'gives the trace of in-process members', play: () => sameTrace(begin, referenceRun, setup.load) },
@@ -164,33 +164,33 @@ const WIPE: readonly TimedCommand[] = [
   at(2100, { type: 'wipe', nodes: ['etcd-2'] }),
 ];
 
-type Begin = (commands: readonly TimedCommand[]) => World;
+type Begin = (commands: readonly TimedCommand[]) => Simulator;
 
 function* sameTrace(begin: Begin, reference: Begin, commands: readonly TimedCommand[]): Case {
   yield { type: 'fresh' };
-  const world = begin(commands);
-  yield* playTo(world, END);
-  expectSame('a whole run', world, reference(commands));
+  const sim = begin(commands);
+  yield* playTo(sim, END);
+  expectSame('a whole run', sim, reference(commands));
 }
 
 function* continues(begin: Begin, reference: Begin, setup: ContractSetup, commands: readonly TimedCommand[]): Case {
   yield { type: 'fresh' };
-  const world = begin(commands);
-  yield* playTo(world, 2_500_000);
+  const sim = begin(commands);
+  yield* playTo(sim, 2_500_000);
   const members: MemberCheckpoint[] = [];
-  for (const slot of world.core.slots) {
+  for (const slot of sim.core.slots) {
     const answer = yield { type: 'checkpoint', actor: slot.actor };
     if (answer.type === 'checkpointed') members.push(answer.checkpoint);
   }
-  assert(members.length === world.core.slots.length, () => `${members.length} members in the checkpoint`);
-  const dead = world.core.slots.find((s) => s.life === 'dead' && s.crash === undefined);
+  assert(members.length === sim.core.slots.length, () => `${members.length} members in the checkpoint`);
+  const dead = sim.core.slots.find((s) => s.life === 'dead' && s.crash === undefined);
   assert(
     dead === undefined || members.find((m) => m.actor === dead.actor)?.state === undefined,
     'a dead member has no state in a checkpoint',
   );
-  const stored = decodeCheckpoint(encodeCheckpoint({ world: world.save(), members }));
+  const stored = decodeCheckpoint(encodeCheckpoint({ world: sim.save(), members }));
   yield { type: 'fresh' };
-  const again = World.restore({ spec: world.spec(), programs: setup.programs }, stored.world);
+  const again = Simulator.restore({ spec: sim.spec(), programs: setup.programs }, stored.world);
   for (const checkpoint of stored.members) {
     const how = restoreInfo(again, checkpoint.actor);
     if (how !== undefined) yield { type: 'restore', checkpoint, how };
@@ -202,9 +202,9 @@ function* continues(begin: Begin, reference: Begin, setup: ContractSetup, comman
 function* inspects(begin: Begin, reference: Begin, load: readonly TimedCommand[]): Case {
   yield { type: 'fresh' };
   const commands = [...load, at(2000, { type: 'kill', nodes: ['etcd-2'], powerLoss: false })];
-  const world = begin(commands);
+  const sim = begin(commands);
   for (const until of [1_000_000, 2_500_000]) {
-    yield* playTo(world, until);
+    yield* playTo(sim, until);
     for (const question of [{ type: 'raft' }, { type: 'log', from: 1, to: 10 }, { type: 'digest' }] as const) {
       const first = yield { type: 'inspect', actor: 1, question };
       const second = yield { type: 'inspect', actor: 1, question };
@@ -216,6 +216,6 @@ function* inspects(begin: Begin, reference: Begin, load: readonly TimedCommand[]
   }
   const dead = yield { type: 'inspect', actor: 2, question: { type: 'raft' } };
   assert(dead.type === 'inspected' && dead.answer === undefined, 'a dead member answers nothing');
-  yield* playTo(world, END);
-  expectSame('an inspected run', world, reference(commands));
+  yield* playTo(sim, END);
+  expectSame('an inspected run', sim, reference(commands));
 }

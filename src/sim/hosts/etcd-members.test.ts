@@ -4,11 +4,11 @@ import { describe, expect, it } from 'vitest';
 import { simTime } from '#base/brand.ts';
 import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 
 const etcdctl = (ms: number, process: string, ...words: string[]): TimedCommand => ({
@@ -38,7 +38,7 @@ function begin(seed: number, storage: 'sync' | 'async') {
     commands: COMMANDS,
   };
   const setup = { spec, programs: PROGRAMS };
-  return { setup, world: World.begin(setup), host: createEtcdHost() };
+  return { setup, sim: Simulator.begin(setup), host: createEtcdHost() };
 }
 
 describe('a run of etcd members', () => {
@@ -48,10 +48,10 @@ describe('a run of etcd members', () => {
       const key = `${seed} ${storage}`;
       const known = expected.get(key);
       if (known !== undefined) return known;
-      const { world, host } = begin(seed, storage);
-      playUntil(world, host, END);
-      expected.set(key, world.traceHash().hash);
-      return world.traceHash().hash;
+      const { sim, host } = begin(seed, storage);
+      advanceTo(sim, host, END);
+      expected.set(key, sim.traceHash().hash);
+      return sim.traceHash().hash;
     };
     fc.assert(
       fc.property(
@@ -59,12 +59,12 @@ describe('a run of etcd members', () => {
         fc.constantFrom(1, 2),
         fc.constantFrom('sync' as const, 'async' as const),
         (when, seed, storage) => {
-          const { setup, world, host } = begin(seed, storage);
-          playUntil(world, host, simTime(when));
-          const bytes = encodeCheckpoint(takeCheckpoint(world, host));
+          const { setup, sim, host } = begin(seed, storage);
+          advanceTo(sim, host, simTime(when));
+          const bytes = encodeCheckpoint(takeCheckpoint(sim, host));
           const fresh = createEtcdHost();
           const again = restoreCheckpoint(setup, decodeCheckpoint(bytes), fresh);
-          playUntil(again, fresh, END);
+          advanceTo(again, fresh, END);
           expect(again.traceHash().hash).toBe(wholeHash(seed, storage));
         },
       ),
@@ -73,15 +73,15 @@ describe('a run of etcd members', () => {
   });
 
   it('has the same digest of every member after a seek through a checkpoint', () => {
-    const { setup, world, host } = begin(3, 'sync');
-    playUntil(world, host, simTime(2_000_000));
+    const { setup, sim, host } = begin(3, 'sync');
+    advanceTo(sim, host, simTime(2_000_000));
     const fresh = createEtcdHost();
-    const again = restoreCheckpoint(setup, takeCheckpoint(world, host), fresh);
+    const again = restoreCheckpoint(setup, takeCheckpoint(sim, host), fresh);
     for (const [w, h] of [
-      [world, host],
+      [sim, host],
       [again, fresh],
     ] as const)
-      playUntil(w, h, simTime(5_000_000));
+      advanceTo(w, h, simTime(5_000_000));
     for (const actor of [1, 2, 3]) {
       expect(fresh.inspect(actor, { type: 'digest' })).toEqual(host.inspect(actor, { type: 'digest' }));
       expect(fresh.disk(actor).digest()).toEqual(host.disk(actor).digest());
@@ -89,25 +89,25 @@ describe('a run of etcd members', () => {
   });
 
   it('shows a member that cannot start on a corrupt log as crashed, with the reason, and the others go on', () => {
-    const world = World.begin({ spec: newRunSpec(5, defaultRunOptions()), programs: PROGRAMS });
+    const sim = Simulator.begin({ spec: newRunSpec(5, defaultRunOptions()), programs: PROGRAMS });
     const host = createEtcdHost();
-    playUntil(world, host, simTime(2_000_000));
-    world.submit({ type: 'kill', nodes: ['etcd-2'], powerLoss: false });
-    playUntil(world, host, simTime(2_100_000));
+    advanceTo(sim, host, simTime(2_000_000));
+    sim.submit({ type: 'kill', nodes: ['etcd-2'], powerLoss: false });
+    advanceTo(sim, host, simTime(2_100_000));
     const disk = host.disk(2);
     const [wal = ''] = disk.list().filter((name) => name.endsWith('.wal'));
     disk.corrupt(wal, 60);
-    world.submit({ type: 'restart', nodes: ['etcd-2'] });
-    playUntil(world, host, simTime(4_000_000));
-    const slot = world.core.slots[1];
+    sim.submit({ type: 'restart', nodes: ['etcd-2'] });
+    advanceTo(sim, host, simTime(4_000_000));
+    const slot = sim.core.slots[1];
     expect(slot?.life).toBe('crashed');
     expect(slot?.crash).toMatch(/crc mismatch/);
     expect(host.inspect(2, { type: 'raft' })).toBeUndefined();
     disk.corrupt(wal, 60);
-    expect(world.submit({ type: 'restart', nodes: ['etcd-2'] }).type).toBe('ok');
-    playUntil(world, host, simTime(6_000_000));
-    expect(world.core.slots.map((s) => s.life)).toEqual(['up', 'up', 'up']);
-    expect(new Set(world.core.slots.map((s) => s.status?.applied)).size).toBe(1);
+    expect(sim.submit({ type: 'restart', nodes: ['etcd-2'] }).type).toBe('ok');
+    advanceTo(sim, host, simTime(6_000_000));
+    expect(sim.core.slots.map((s) => s.life)).toEqual(['up', 'up', 'up']);
+    expect(new Set(sim.core.slots.map((s) => s.status?.applied)).size).toBe(1);
   });
 });
 
@@ -116,7 +116,7 @@ describe('the trace', () => {
     const { setup } = begin(5, storage);
     const events = new Map<number, TraceEvent>();
     const sink = { block: (bytes: Uint8Array): void => decodeTrace(bytes).forEach((event) => events.set(event.id, event)) };
-    playUntil(World.begin({ ...setup, sink }), createEtcdHost(), END);
+    advanceTo(Simulator.begin({ ...setup, sink }), createEtcdHost(), END);
     const completed = [...events.values()].filter(({ type }) => type === 'disk-completed');
     expect(completed.length).toBeGreaterThan(20);
     expect(completed.filter(({ cause }) => !events.has(cause))).toEqual([]);

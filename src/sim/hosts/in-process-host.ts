@@ -1,16 +1,16 @@
 /** Members in the same thread, answering at once: for tests, chaos, headless runs and seeks. */
 
-import type { Inspection, MemberConfig, StartInfo, StepInput, StepOutput } from '#etcd/server/contract/step.ts';
-import { assert, present } from '#base/assert.ts';
+import type { InspectQuery, MemberConfig, StartInfo, StepInput, StepOutput } from '#etcd/server/contract/step.ts';
+import { assert, assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
-import type { DiskFate, MemberCheckpoint, RestoreInfo, SyncNodeHost } from '#sim/state/node-host.ts';
+import type { DiskOnExit, MemberCheckpoint, RestoreInfo, SyncNodeHost } from '#sim/state/node-host.ts';
 
 /** A running member: `Member` of `#etcd/server/member/member.ts`, or a toy of a test. */
 export interface MemberMachine {
   step(input: StepInput): StepOutput;
-  inspect(question: Inspection): Plain;
+  inspect(question: InspectQuery): Serializable;
   /** @param blocks see {@link MemberCheckpoint} */
   save(blocks: Bytes[]): Bytes;
 }
@@ -35,7 +35,7 @@ export interface MemberKind<Machine extends MemberMachine, Disk> {
   /** A folder becomes just these files, durably. */
   putFiles(disk: Disk, folder: string, files: readonly NewFile[]): void;
   /** Names and sizes of the files in a folder, or the bytes of the one that is named. */
-  readFiles?(disk: Disk, folder: string, name?: string): Plain;
+  readFiles?(disk: Disk, folder: string, name?: string): Serializable;
   start(config: MemberConfig, info: StartInfo, disk: Disk): { readonly machine: Machine | undefined; readonly output: StepOutput };
   /** @param info how it was started last */
   restore(config: MemberConfig, info: StartInfo, disk: Disk, state: Bytes, blocks: readonly Bytes[]): Machine;
@@ -84,10 +84,10 @@ export class InProcessHost<Machine extends MemberMachine, Disk> implements SyncN
   }
 
   step(actor: number, input: StepInput): StepOutput {
-    return present(this.#byActor.get(actor)?.machine, () => `running member ${actor}`).step(input);
+    return assertDefined(this.#byActor.get(actor)?.machine, () => `running member ${actor}`).step(input);
   }
 
-  kill(actor: number, fate: DiskFate): void {
+  kill(actor: number, fate: DiskOnExit): void {
     const { disk, machine, ended } = this.#hosted(actor);
     switch (fate.type) {
       case 'keep':
@@ -118,7 +118,7 @@ export class InProcessHost<Machine extends MemberMachine, Disk> implements SyncN
     this.#kind.damage(this.#hosted(actor).disk, damage);
   }
 
-  inspect(actor: number, question: Inspection): Plain {
+  inspect(actor: number, question: InspectQuery): Serializable {
     const hosted = this.#byActor.get(actor);
     if (question.type === 'files') return hosted && this.#kind.readFiles?.(hosted.disk, question.folder, question.name);
     return (hosted?.machine ?? (question.type === 'database' ? hosted?.ended : undefined))?.inspect(question);

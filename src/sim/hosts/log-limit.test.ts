@@ -23,7 +23,7 @@ describe('a cluster that overwrites one key', () => {
       ...restart,
     ];
     let diskBytes = 0;
-    const { world, failure } = playScenarioSync(
+    const { sim, failure } = playScenarioSync(
       { ...QUIET, text: [...text, 'expect "mod_revision":49'].join('\n'), endless: { recordedBytesMax: 0 } },
       host,
       {
@@ -42,7 +42,7 @@ describe('a cluster that overwrites one key', () => {
     expect(diskBytes).toBeGreaterThan(16 * VALUE_BYTES);
     expect(diskBytes).toBeLessThan(24 * VALUE_BYTES);
     expect(host.machine(1)?.save().length).toBeLessThan(24 * VALUE_BYTES);
-    expect([world.isRecorded, world.commandCount]).toEqual([false, 0]);
+    expect([sim.isRecorded, sim.commandCount]).toEqual([false, 0]);
   });
 });
 
@@ -67,13 +67,13 @@ describe('play trim', () => {
   });
 
   it('is replayed from a saved run', () => {
-    const { world, hash } = playLines(...lines);
-    expect(playLines(runScript(world)).hash).toBe(hash);
+    const { sim, hash } = playLines(...lines);
+    expect(playLines(runScript(sim)).hash).toBe(hash);
   });
 });
 
 it('produces the same trace whether or not commands are recorded', () => {
   const text = ['play until leader', ...Array.from({ length: 2 }, () => 'play traffic start\nplay run 200ms')].join('\n');
-  const { world, failure } = playScenarioSync({ ...QUIET, text, endless: { recordedBytesMax: 0 } }, createEtcdHost());
-  expect([failure, world.traceHash().hash]).toEqual([undefined, playLines(text).hash]);
+  const { sim, failure } = playScenarioSync({ ...QUIET, text, endless: { recordedBytesMax: 0 } }, createEtcdHost());
+  expect([failure, sim.traceHash().hash]).toEqual([undefined, playLines(text).hash]);
 });

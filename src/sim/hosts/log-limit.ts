@@ -3,7 +3,7 @@
  * here all of that is in memory, once for each member.
  */
 
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
 import { folderDisk } from '#etcd/wal/folder-disk.ts';
 import { parseSnapshotName } from '#etcd/wal/segment-name.ts';
@@ -12,8 +12,8 @@ import { listSegments } from '#etcd/wal/wal.ts';
 const WAL_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Returns the names of the members that are due for `play trim`. */
-export function membersToTrim(world: World, host: { disk(actor: number): Disk }, walBytesMax = WAL_BYTES_MAX): readonly string[] {
-  return world.core.slots
+export function membersToTrim(sim: Simulator, host: { disk(actor: number): Disk }, walBytesMax = WAL_BYTES_MAX): readonly string[] {
+  return sim.core.slots
     .filter(
       ({ life, status, actor, config }) =>
         life === 'up' && isDue(folderDisk(host.disk(actor), config.folder ?? ''), status?.applied ?? 0, walBytesMax),

@@ -3,17 +3,17 @@
  * messages is in sending.ts.
  */
 
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { settleLinks } from '#sim/network/sending.ts';
 import { settingText } from '#sim/run/setting-text.ts';
 import { resolveTargets, type Target } from '#sim/state/names.ts';
 import { ok, problem, type Plan } from '#sim/state/plan.ts';
-import { actorName, nowOf, type WorldCore } from '#sim/state/world-core.ts';
+import { actorName, nowOf, type SimState } from '#sim/state/world-core.ts';
 
 const actorOf = (t: Target): number => (t.type === 'member' ? t.slot.actor : t.client.actor);
 
 /** Members that no side names form one more; `isolate` takes members out of the sides that there are. */
-export function planPartition(core: WorldCore, command: Extract<WorldCommand, { readonly type: 'partition' | 'isolate' }>): Plan {
+export function planPartition(core: SimState, command: Extract<SimCommand, { readonly type: 'partition' | 'isolate' }>): Plan {
   const named: number[][] = [];
   for (const refs of command.type === 'partition' ? command.sides : [command.nodes]) {
     const resolved = resolveTargets(core, refs);
@@ -37,7 +37,7 @@ export function planPartition(core: WorldCore, command: Extract<WorldCommand, { 
   });
 }
 
-export function planLink(core: WorldCore, command: Extract<WorldCommand, { readonly type: 'link' }>): Plan {
+export function planLink(core: SimState, command: Extract<SimCommand, { readonly type: 'link' }>): Plan {
   const from = resolveTargets(core, [command.from]);
   if (from.type === 'error') return from;
   const to = resolveTargets(core, [command.to]);

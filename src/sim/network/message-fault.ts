@@ -2,26 +2,26 @@
  * Faults on a single Raft message in flight, named by the event that sent it, and what its receiver is to do with it.
  */
 
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import type { EventId } from '#base/brand.ts';
-import type { AgendaEntry, AgendaItem, Flight } from '#sim/state/agenda.ts';
+import type { ScheduledEvent, SimEvent, InFlightMessage } from '#sim/state/agenda.ts';
 import { toGrid } from '#sim/state/links.ts';
-import { nowOf, type WorldCore } from '#sim/state/world-core.ts';
+import { nowOf, type SimState } from '#sim/state/world-core.ts';
 
-type PeerItem = Extract<AgendaItem, { readonly type: 'peer' }>;
+type PeerItem = Extract<SimEvent, { readonly type: 'peer' }>;
 
-const isMessage = (item: AgendaItem, event: number): item is PeerItem =>
+const isMessage = (item: SimEvent, event: number): item is PeerItem =>
   item.type === 'peer' && item.flight.sent === event && item.flight.lost === undefined;
 
 /** The message's flight, if it is on its way and not lost. */
-export function flightOf(core: WorldCore, event: number): Flight | undefined {
+export function flightOf(core: SimState, event: number): InFlightMessage | undefined {
   for (const { item } of core.agenda.entries()) if (isMessage(item, event)) return item.flight;
   return undefined;
 }
 
 /** Drops, doubles, hastens or delays the message. */
-export function faultMessage(core: WorldCore, command: Extract<WorldCommand, { readonly type: 'message' }>, cause: EventId): void {
-  let copy: AgendaEntry | undefined;
+export function faultMessage(core: SimState, command: Extract<SimCommand, { readonly type: 'message' }>, cause: EventId): void {
+  let copy: ScheduledEvent | undefined;
   core.agenda.rewrite((entry) => {
     const { item } = entry;
     if (!isMessage(item, command.event)) return entry;
@@ -49,12 +49,12 @@ export function faultMessage(core: WorldCore, command: Extract<WorldCommand, { r
   core.agenda.add(toGrid(at + 1), item);
 }
 
-const withFlight = (item: PeerItem, flight: Flight): PeerItem => ({ ...item, flight });
+const withFlight = (item: PeerItem, flight: InFlightMessage): PeerItem => ({ ...item, flight });
 
 /**
  * Has the message's receiver do something else with it than its own step. Of two copies it is the one that comes first.
  */
-export function decideMessage(core: WorldCore, { event, does, index }: Extract<WorldCommand, { readonly type: 'decide' }>): void {
+export function decideMessage(core: SimState, { event, does, index }: Extract<SimCommand, { readonly type: 'decide' }>): void {
   let isDone = false;
   core.agenda.rewrite((entry) => {
     const { item } = entry;

@@ -10,9 +10,9 @@ import { NO_HANDSHAKE, shakeHands } from '#base/tls/handshake.ts';
 import { goProblem, goText } from '#base/tls/verify.ts';
 import { complain, libraryOf, peerPort, secondsAt, serverAt, type Complaint } from '#sim/network/secure.ts';
 import { hostOf } from '#sim/state/endpoint.ts';
-import type { Flight } from '#sim/state/agenda.ts';
-import { worldTime, type Slot } from '#sim/state/slot.ts';
-import { slotOf, type WorldCore } from '#sim/state/world-core.ts';
+import type { InFlightMessage } from '#sim/state/agenda.ts';
+import { worldTime, type SimMember } from '#sim/state/slot.ts';
+import { simMemberOf, type SimState } from '#sim/state/world-core.ts';
 
 /** Where all members live. */
 const HERE = '127.0.0.1';
@@ -23,7 +23,7 @@ const PROBE_MICROS = 5_000_000;
 type Refusal = { readonly dialer: string; readonly listener: string } | undefined;
 
 interface Known {
-  readonly configs: readonly [Slot['config'], Slot['config']];
+  readonly configs: readonly [SimMember['config'], SimMember['config']];
   /** When they connected, or last tried to, and how often files had changed by then. */
   readonly begun: number;
   readonly tried: number;
@@ -32,23 +32,23 @@ interface Known {
 }
 
 /** Made of the state that it is about, so it is no part of a checkpoint. */
-const KNOWN = new WeakMap<Slot, Map<Slot, Known>>();
+const KNOWN = new WeakMap<SimMember, Map<SimMember, Known>>();
 
-const begunAt = (slot: Slot): number => (slot.info === undefined ? 0 : worldTime(slot, slot.info.now));
+const begunAt = (slot: SimMember): number => (slot.info === undefined ? 0 : worldTime(slot, slot.info.now));
 
 /** Whether what one member sends another gets through. */
-export function refusePeers(core: WorldCore, from: Slot, to: Slot): Refusal {
+export function refusePeers(core: SimState, from: SimMember, to: SimMember): Refusal {
   if (from.config.settings === undefined && to.config.settings === undefined) return undefined;
   const direct = dial(core, from, to);
   return direct === undefined || dial(core, to, from) === undefined ? undefined : direct;
 }
 
 /** They connected when the later one began, or may do so now. */
-function dial(core: WorldCore, from: Slot, to: Slot): Refusal {
+function dial(core: SimState, from: SimMember, to: SimMember): Refusal {
   const begun = Math.max(begunAt(from), begunAt(to));
   const { changes } = core.files;
   const second = Math.floor(core.now / MICROS_PER_SECOND);
-  const all = KNOWN.get(from) ?? new Map<Slot, Known>();
+  const all = KNOWN.get(from) ?? new Map<SimMember, Known>();
   KNOWN.set(from, all);
   const known = all.get(to);
   const isSame = known?.configs[0] === from.config && known.configs[1] === to.config && known.begun === begun && known.changes === changes;
@@ -61,7 +61,7 @@ function dial(core: WorldCore, from: Slot, to: Slot): Refusal {
 }
 
 /** @param timeOf Unix seconds by a member's clock */
-function connect(core: WorldCore, from: Slot, to: Slot, timeOf: (slot: Slot) => number): Refusal {
+function connect(core: SimState, from: SimMember, to: SimMember, timeOf: (slot: SimMember) => number): Refusal {
   const [url = ''] = to.config.peerUrls;
   const isSecure = url.startsWith('https://');
   const own = peerPort(core.files, from.config);
@@ -93,15 +93,15 @@ function refuseAddress(certificate: Certificate, now: number): string | undefine
 }
 
 /** Vote requests are seldom; of a leader's messages one in a while is enough. */
-const isNoted = ({ kind, sentAt }: Flight, heartbeatMicros: number): boolean =>
+const isNoted = ({ kind, sentAt }: InFlightMessage, heartbeatMicros: number): boolean =>
   kind === 'MsgPreVote' || kind === 'MsgVote' || (kind === 'MsgHeartbeat' && sentAt % PROBE_MICROS < heartbeatMicros);
 
 /** What the logs of both ends say of a message that could not be sent. */
 export function peerComplaints(
-  core: WorldCore,
-  flight: Flight,
+  core: SimState,
+  flight: InFlightMessage,
 ): { readonly from: Complaint | undefined; readonly to: Complaint | undefined } {
-  const [from, to] = [slotOf(core, flight.from), slotOf(core, flight.to)];
+  const [from, to] = [simMemberOf(core, flight.from), simMemberOf(core, flight.to)];
   const refusal = isNoted(flight, from.config.heartbeatMicros) ? refusePeers(core, from, to) : undefined;
   if (refusal === undefined) return { from: undefined, to: undefined };
   const fields = {

@@ -5,8 +5,8 @@
 
 import type { EventId } from '#base/brand.ts';
 import type { Link } from '#sim/state/links.ts';
-import { worldTime, type Slot } from '#sim/state/slot.ts';
-import { isRunning, type WorldCore } from '#sim/state/world-core.ts';
+import { worldTime, type SimMember } from '#sim/state/slot.ts';
+import { isRunning, type SimState } from '#sim/state/world-core.ts';
 import type { CallItem } from '#sim/state/agenda.ts';
 
 /** rafthttp's pause between two looks, µs. */
@@ -15,14 +15,14 @@ const PAUSE_MICROS = 30_000_000;
 const PROBERS = 2;
 
 /** How long a way takes on average. */
-function meanOf(core: WorldCore, from: number, to: number): number {
+function meanOf(core: SimState, from: number, to: number): number {
   const link: Readonly<Link> | undefined = core.links.find(from, to);
   const { minMicros, maxMicros } = link?.latency ?? core.options.peerLatency;
   return (minMicros + maxMicros) / 2;
 }
 
 /** Tells a member how far its peers are, if it is time. */
-export function probePeers(core: WorldCore, slot: Slot, cause: EventId): void {
+export function probePeers(core: SimState, slot: SimMember, cause: EventId): void {
   if (core.now - (slot.probedAt ?? 0) < PAUSE_MICROS || slot.info === undefined) return;
   if (core.now - worldTime(slot, slot.info.now) < PAUSE_MICROS) return;
   slot.probedAt = core.now;
@@ -40,13 +40,13 @@ export function probePeers(core: WorldCore, slot: Slot, cause: EventId): void {
  * etcd's followers keep a connection to each other, and here they exchange nothing. So a member is told whom it could
  * not reach just before a request whose answer depends on that: a change of members, or its metrics.
  */
-export function tellConnections(core: WorldCore, slot: Slot, item: CallItem, cause: EventId): void {
+export function tellConnections(core: SimState, slot: SimMember, item: CallItem, cause: EventId): void {
   const depends =
     item.type === 'call'
       ? item.method.endsWith('/MemberAdd') || item.method.endsWith('/MemberRemove')
       : item.type === 'http' && /member|metrics/.test(item.target);
   if (!depends) return;
-  const isReached = (peer: Slot): boolean =>
+  const isReached = (peer: SimMember): boolean =>
     isRunning(peer) && !core.links.isCut(slot.actor, peer.actor) && !core.links.isCut(peer.actor, slot.actor);
   const reached = new Set(core.slots.filter(isReached).map(({ status }) => status?.id));
   const peers = core.slots.flatMap(({ status }) => (status === undefined || reached.has(status.id) ? [] : [status.id]));

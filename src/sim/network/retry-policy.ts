@@ -6,11 +6,11 @@
 
 import { KVService, LeaseService } from '#etcd/api/rpc.ts';
 import { millis, type EventId } from '#base/brand.ts';
-import type { AgendaItem } from '#sim/state/agenda.ts';
+import type { SimEvent } from '#sim/state/agenda.ts';
 import type { Call, ClientActor } from '#sim/state/client.ts';
 import { toGrid } from '#sim/state/links.ts';
 import { sendCallItem } from '#sim/network/sending.ts';
-import { nowOf, routeTo, type WorldCore } from '#sim/state/world-core.ts';
+import { nowOf, routeTo, type SimState } from '#sim/state/world-core.ts';
 
 /** How long it waits before it sends again. */
 const PAUSE_MICROS = millis(100);
@@ -28,7 +28,7 @@ export const mayRepeat = (client: ClientActor, method: string): boolean => clien
  * The outcome of a call is unknown, or its endpoint refuses it after that.
  * @returns whether the client takes it on itself: the program hears nothing
  */
-export function repeatLater(core: WorldCore, client: ClientActor, call: Call, cause: EventId): boolean {
+export function repeatLater(core: SimState, client: ClientActor, call: Call, cause: EventId): boolean {
   if (call.again === undefined || client.retry !== 'blind' || call.repeats >= REPEATS_MAX) return false;
   call.repeats++;
   call.state = 'opening';
@@ -38,7 +38,7 @@ export function repeatLater(core: WorldCore, client: ClientActor, call: Call, ca
 }
 
 /** Sends it again, unless it was given up meanwhile. */
-export function repeatCall(core: WorldCore, client: ClientActor, item: Extract<AgendaItem, { readonly type: 'call-retry' }>): void {
+export function repeatCall(core: SimState, client: ClientActor, item: Extract<SimEvent, { readonly type: 'call-retry' }>): void {
   const call = client.calls.get(item.call);
   if (call?.again === undefined) return;
   const { endpoint, again } = call;

@@ -10,15 +10,15 @@ import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { isFrom } from '#base/profile.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { Certificate } from '#base/tls/certificate.ts';
 import { readAuthorities, readPair, type Loaded } from '#base/tls/files.ts';
 import { AT_TLS_PORT, atPlainPort, NO_HANDSHAKE, shakeHands, type ConnectionFailure, type TlsServer } from '#base/tls/handshake.ts';
 import { isAddress, selfSigned } from '#base/tls/issue.ts';
 import { hostOf, memberAt, urlAt } from '#sim/state/endpoint.ts';
 import type { Files } from '#sim/state/files.ts';
-import type { MemberClock, Slot } from '#sim/state/slot.ts';
-import { isRunning, type WorldCore } from '#sim/state/world-core.ts';
+import type { MemberClock, SimMember } from '#sim/state/slot.ts';
+import { isRunning, type SimState } from '#sim/state/world-core.ts';
 
 /** Which of its two ports. */
 export type PortKind = 'client' | 'peer';
@@ -49,7 +49,7 @@ const hasFiles = ({ cert, key, isAuto }: PortFiles): boolean => cert !== undefin
 export const speaksTls = (config: MemberConfig): boolean =>
   config.settings !== undefined && (hasFiles(portFiles(config, 'client')) || hasFiles(portFiles(config, 'peer')));
 
-export const someoneSpeaksTls = (core: WorldCore): boolean => core.slots.some((slot) => isRunning(slot) && speaksTls(slot.config));
+export const someoneSpeaksTls = (core: SimState): boolean => core.slots.some((slot) => isRunning(slot) && speaksTls(slot.config));
 
 const HALF_YEAR_SECONDS = 183 * 86_400;
 
@@ -101,7 +101,7 @@ export function refusePort(files: Files, config: MemberConfig, kind: PortKind): 
 }
 
 /** Unix seconds at a virtual time, by a clock that is off by so many µs. */
-export const secondsAt = ({ options: { epochMillis } }: WorldCore, at: number, offset: number): number =>
+export const secondsAt = ({ options: { epochMillis } }: SimState, at: number, offset: number): number =>
   Math.floor((epochMillis + (at + offset) / 1000) / 1000);
 
 export const libraryOf = ({ profile }: MemberConfig): TlsServer['library'] => (isFrom(profile, '3.5') ? 'go' : 'go-1.19');
@@ -131,7 +131,7 @@ export function peerPort(
 }
 
 /** What a port shows and asks for. Whom it trusts is read at the start in etcd, and here each time. */
-export function serverAt(core: WorldCore, slot: Slot, kind: PortKind, now: number): TlsServer {
+export function serverAt(core: SimState, slot: SimMember, kind: PortKind, now: number): TlsServer {
   const { config } = slot;
   const port = portFiles(config, kind);
   const own = ownCertificate(core.files, config, kind);
@@ -147,7 +147,7 @@ export function serverAt(core: WorldCore, slot: Slot, kind: PortKind, now: numbe
 /** What a member's log says of a connection. */
 export interface Complaint {
   readonly line: LogLineName;
-  readonly fields: Readonly<Record<string, Plain>>;
+  readonly fields: Readonly<Record<string, Serializable>>;
 }
 
 export type Greeting =
@@ -177,7 +177,7 @@ interface Caller {
 }
 
 /** How a member takes the connection of a program. */
-export function greet(core: WorldCore, slot: Slot, { clock, endpoint, connection, call }: Caller): Greeting {
+export function greet(core: SimState, slot: SimMember, { clock, endpoint, connection, call }: Caller): Greeting {
   if (connection === undefined) return OK;
   const at = urlAt(slot.config, endpoint);
   const kind = at?.kind === 'peer' ? 'peer' : 'client';
@@ -196,7 +196,7 @@ export function greet(core: WorldCore, slot: Slot, { clock, endpoint, connection
 
 /** Why nobody answers to https where somebody listens: for the one who asks. */
 export function plainPort(
-  core: WorldCore,
+  core: SimState,
   { endpoint, connection }: { readonly endpoint: string; readonly connection?: Connection },
 ): { readonly why?: ConnectionFailure } {
   if (connection === undefined || connection === 'plain') return {};

@@ -8,10 +8,10 @@ import type { OutMessage, Reply } from '#etcd/server/contract/step.ts';
 import { millis, type EventId, type NodeId } from '#base/brand.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
 import { peerComplaints, refusePeers } from '#sim/network/peer-tls.ts';
-import type { AgendaItem, CallItem, Flight, Loss } from '#sim/state/agenda.ts';
+import type { SimEvent, CallItem, InFlightMessage, Loss } from '#sim/state/agenda.ts';
 import { HELD_MAX, drawLatency, isClient, sendMicros, toGrid, type Link } from '#sim/state/links.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import { isRunning, nowOf, routeTo, slotOf, type WorldCore } from '#sim/state/world-core.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { isRunning, nowOf, routeTo, simMemberOf, type SimState } from '#sim/state/world-core.ts';
 
 const CUT_AT = 0.5;
 /** A lost TCP segment is sent again after this long (Linux's least retransmission timeout). */
@@ -19,19 +19,19 @@ const RETRANSMIT_MICROS = millis(200);
 /** How long a sender of a snapshot into a void waits before it gives up. */
 const SNAPSHOT_TIMEOUT_MICROS = millis(5000);
 
-const isPeerDead = (slot: Slot): boolean => slot.life === 'dead' || slot.life === 'crashed';
+const isPeerDead = (slot: SimMember): boolean => slot.life === 'dead' || slot.life === 'crashed';
 
 /** One way of a link, drawn. */
-function latencyOf(core: WorldCore, link: Link): number {
+function latencyOf(core: SimState, link: Link): number {
   const range = link.latency ?? (isClient(link.from) || isClient(link.to) ? core.options.clientLatency : core.options.peerLatency);
   return Math.max(1, drawLatency(range, link.random));
 }
 
 /** When something sent now arrives, at the earliest 1 µs later and on the grid. */
-const arrivalAfter = (core: WorldCore, micros: number): number => toGrid(core.now + micros);
+const arrivalAfter = (core: SimState, micros: number): number => toGrid(core.now + micros);
 
 /** A Raft message leaves a member. */
-export function sendPeerMessage(core: WorldCore, from: Slot, out: OutMessage): void {
+export function sendPeerMessage(core: SimState, from: SimMember, out: OutMessage): void {
   const to = core.slotById.get(out.to) ?? listenerFor(core, from, out.to);
   if (to === undefined) {
     core.events.emit('message-lost', nowOf(core), out.event, { from: from.actor, to: 0, sent: out.event, reason: 'dead' });
@@ -49,14 +49,14 @@ export function sendPeerMessage(core: WorldCore, from: Slot, out: OutMessage): v
 }
 
 /** Who listens at the addresses that a member knows of another: it may be somebody else, of another cluster. */
-function listenerFor(core: WorldCore, from: Slot, id: NodeId): Slot | undefined {
+function listenerFor(core: SimState, from: SimMember, id: NodeId): SimMember | undefined {
   const hex = id.toString(16);
   const [url] = from.cluster?.members.find((member) => member.id === hex)?.peerUrls ?? [];
   const slot = url === undefined ? undefined : core.slots[routeTo(core, url) - 1];
   return slot !== from && slot !== undefined && isRunning(slot) ? slot : undefined;
 }
 
-function schedulePeer(core: WorldCore, link: Link, to: Slot, out: OutMessage): Loss | undefined {
+function schedulePeer(core: SimState, link: Link, to: SimMember, out: OutMessage): Loss | undefined {
   const snapshot = out.kind === 'MsgSnap';
   let arrivesAt = arrivalAfter(core, latencyOf(core, link) + sendMicros(link, core.now, out.message.length, snapshot));
   if (link.reorder > 0 && link.random.nextFloat() < link.reorder) {
@@ -67,26 +67,26 @@ function schedulePeer(core: WorldCore, link: Link, to: Slot, out: OutMessage): L
     arrivesAt = link.lastArrival = Math.max(arrivesAt, link.lastArrival);
   }
   const lost = lossOf(core, link, to);
-  const flight: Flight = { from: link.from, to: link.to, kind: out.kind, sent: out.event, sentAt: core.now, arrivesAt, lost };
+  const flight: InFlightMessage = { from: link.from, to: link.to, kind: out.kind, sent: out.event, sentAt: core.now, arrivesAt, lost };
   core.agenda.add(lost === undefined ? arrivesAt : lossTime(flight, lost), { type: 'peer', flight, message: out.message });
   return lost;
 }
 
-function lossOf(core: WorldCore, link: Link, to: Slot): Loss | undefined {
+function lossOf(core: SimState, link: Link, to: SimMember): Loss | undefined {
   if (link.loss > 0 && link.random.nextFloat() < link.loss) return { at: 0.3 + 0.4 * link.random.nextFloat(), reason: 'loss' };
   if (core.links.isBlocked(link)) return { at: CUT_AT, reason: 'cut' };
   if (isPeerDead(to)) return { at: 1, reason: 'dead' };
-  return refusePeers(core, slotOf(core, link.from), to) === undefined ? undefined : { at: 1, reason: 'tls' };
+  return refusePeers(core, simMemberOf(core, link.from), to) === undefined ? undefined : { at: 1, reason: 'tls' };
 }
 
-const lossTime = (flight: Flight, lost: Loss): number =>
+const lossTime = (flight: InFlightMessage, lost: Loss): number =>
   Math.max(flight.sentAt, Math.round(flight.sentAt + (flight.arrivesAt - flight.sentAt) * lost.at));
 
 /** A message did not get there: the trace, and what the sender notices. */
-export function reportLoss(core: WorldCore, flight: Flight, reason: Loss['reason']): void {
+export function reportLoss(core: SimState, flight: InFlightMessage, reason: Loss['reason']): void {
   const cause = core.events.emit('message-lost', nowOf(core), flight.sent, { from: flight.from, to: flight.to, sent: flight.sent, reason });
   if (isClient(flight.from) || isClient(flight.to)) return;
-  const peer = slotOf(core, flight.to).status?.id;
+  const peer = simMemberOf(core, flight.to).status?.id;
   if (peer === undefined) return;
   if (reason === 'tls') complainOf(core, flight, cause);
   const refused = reason === 'dead' || reason === 'dropped' || reason === 'tls';
@@ -103,16 +103,16 @@ export function reportLoss(core: WorldCore, flight: Flight, reason: Loss['reason
 }
 
 /** Two members whose certificates do not fit say so in their logs. */
-function complainOf(core: WorldCore, flight: Flight, cause: EventId): void {
+function complainOf(core: SimState, flight: InFlightMessage, cause: EventId): void {
   const { from, to } = peerComplaints(core, flight);
-  const [sender, receiver] = [slotOf(core, flight.from), slotOf(core, flight.to)];
+  const [sender, receiver] = [simMemberOf(core, flight.from), simMemberOf(core, flight.to)];
   if (from !== undefined && sender.life === 'up') sender.inbox.push({ type: 'complaint', ...from, cause });
   if (to !== undefined && receiver.life === 'up') receiver.inbox.push({ type: 'complaint', ...to, cause });
 }
 
 /** A snapshot got there: its sender hears of it one latency later. */
-export function confirmSnapshot(core: WorldCore, flight: Flight, cause: EventId): void {
-  const peer = slotOf(core, flight.to).status?.id;
+export function confirmSnapshot(core: SimState, flight: InFlightMessage, cause: EventId): void {
+  const peer = simMemberOf(core, flight.to).status?.id;
   if (peer === undefined) return;
   const back = arrivalAfter(core, latencyOf(core, core.links.get(flight.to, flight.from)));
   core.agenda.add(back, { type: 'snapshot-sent', member: flight.from, peer, ok: true, cause });
@@ -129,7 +129,7 @@ const KIND_OF_ITEM = {
 const KIND_OF_REPLY = { message: 'reply', end: 'end', 'http-head': 'reply', 'http-body': 'reply' } as const;
 
 /** A piece of a call leaves a client. */
-export function sendCallItem(core: WorldCore, client: number, member: number, item: CallItem, sent: EventId): void {
+export function sendCallItem(core: SimState, client: number, member: number, item: CallItem, sent: EventId): void {
   sendSegment(core, core.links.get(client, member), KIND_OF_ITEM[item.type], bytesOf(item), sent, (flight) => ({
     type: 'call',
     flight,
@@ -138,7 +138,7 @@ export function sendCallItem(core: WorldCore, client: number, member: number, it
 }
 
 /** A piece of an answer leaves a member. */
-export function sendReply(core: WorldCore, from: Slot, reply: Reply): void {
+export function sendReply(core: SimState, from: SimMember, reply: Reply): void {
   if (!core.clients.has(reply.id.client)) return;
   sendSegment(core, core.links.get(from.actor, reply.id.client), KIND_OF_REPLY[reply.type], bytesOf(reply), reply.event, (flight) => ({
     type: 'reply',
@@ -150,11 +150,18 @@ export function sendReply(core: WorldCore, from: Slot, reply: Reply): void {
 /** Bytes of a call or an answer without what carries it. */
 const bytesOf = (item: CallItem | Reply): number => ('body' in item ? item.body.length : 0);
 
-function sendSegment(core: WorldCore, link: Link, kind: string, bytes: number, sent: EventId, item: (flight: Flight) => AgendaItem): void {
+function sendSegment(
+  core: SimState,
+  link: Link,
+  kind: string,
+  bytes: number,
+  sent: EventId,
+  item: (flight: InFlightMessage) => SimEvent,
+): void {
   let latency = latencyOf(core, link) + sendMicros(link, core.now, bytes, false);
   if (link.loss > 0 && link.random.nextFloat() < link.loss) latency += RETRANSMIT_MICROS;
   const arrivesAt = (link.lastArrival = Math.max(arrivalAfter(core, latency), link.lastArrival));
-  const flight: Flight = { from: link.from, to: link.to, kind, sent, sentAt: core.now, arrivesAt, lost: undefined };
+  const flight: InFlightMessage = { from: link.from, to: link.to, kind, sent, sentAt: core.now, arrivesAt, lost: undefined };
   if (core.links.isBlocked(link)) hold(core, link, item(flight), flight);
   else core.agenda.add(arrivesAt, item(flight));
 }
@@ -164,7 +171,7 @@ function sendSegment(core: WorldCore, link: Link, kind: string, bytes: number, s
  * come new; answers stay, bounded by the calls and by the windows of streams: a stream with a gap in it would be a lie.
  * @returns whether it is kept
  */
-function keep(core: WorldCore, link: Link, item: AgendaItem): boolean {
+function keep(core: SimState, link: Link, item: SimEvent): boolean {
   if (link.held.length >= HELD_MAX && link.held.length % HELD_MAX === 0) link.held = link.held.filter((held) => !isOver(core, held));
   const isRequest = item.type === 'call' && item.item.type !== 'call-read' && item.item.type !== 'call-cancel';
   if (isRequest && link.held.length >= HELD_MAX) return false;
@@ -173,11 +180,11 @@ function keep(core: WorldCore, link: Link, item: AgendaItem): boolean {
 }
 
 /** An answer to a call that its client has given up. */
-const isOver = (core: WorldCore, item: AgendaItem): boolean =>
+const isOver = (core: SimState, item: SimEvent): boolean =>
   item.type === 'reply' && core.clients.get(item.reply.id.client)?.calls.has(item.reply.id.call) !== true;
 
 /** Keeps a segment for when the link is mended, and lets it be seen to go down. */
-function hold(core: WorldCore, link: Link, item: AgendaItem, flight: Flight): void {
+function hold(core: SimState, link: Link, item: SimEvent, flight: InFlightMessage): void {
   const fits = keep(core, link, item);
   const lost: Loss = { at: CUT_AT, reason: fits ? 'cut' : 'dropped' };
   core.agenda.add(Math.max(core.now, lossTime(flight, lost)), { type: 'swallowed', flight: { ...flight, lost } });
@@ -185,7 +192,7 @@ function hold(core: WorldCore, link: Link, item: AgendaItem, flight: Flight): vo
 
 /** The connection of a call is gone: its client hears of it one latency later, after what is already on the way. */
 export function sendBreak(
-  core: WorldCore,
+  core: SimState,
   member: number,
   client: number,
   call: number,
@@ -194,7 +201,7 @@ export function sendBreak(
   why?: ConnectionFailure,
 ): void {
   const link = core.links.get(member, client);
-  const item: AgendaItem = { type: 'call-failed', client, call, reason, cause, ...(why === undefined ? {} : { why }) };
+  const item: SimEvent = { type: 'call-failed', client, call, reason, cause, ...(why === undefined ? {} : { why }) };
   if (core.links.isBlocked(link)) {
     keep(core, link, item);
     return;
@@ -206,7 +213,7 @@ export function sendBreak(
 /**
  * After a change of links: what is on a blocked one and not past the middle goes down; what a mended one held goes on.
  */
-export function settleLinks(core: WorldCore): void {
+export function settleLinks(core: SimState): void {
   core.agenda.rewrite((entry) => {
     const { item } = entry;
     if (item.type !== 'peer' && item.type !== 'call' && item.type !== 'reply') return entry;
@@ -228,7 +235,7 @@ export function settleLinks(core: WorldCore): void {
   }
 }
 
-function resume(core: WorldCore, link: Link, item: AgendaItem): void {
+function resume(core: SimState, link: Link, item: SimEvent): void {
   const arrivesAt = (link.lastArrival = Math.max(arrivalAfter(core, latencyOf(core, link)), link.lastArrival));
   if (item.type === 'call') core.agenda.add(arrivesAt, { ...item, flight: { ...item.flight, sentAt: core.now, arrivesAt } });
   else if (item.type === 'reply') core.agenda.add(arrivesAt, { ...item, flight: { ...item.flight, sentAt: core.now, arrivesAt } });
@@ -236,7 +243,7 @@ function resume(core: WorldCore, link: Link, item: AgendaItem): void {
 }
 
 /** A member's process is gone: what is on its way to it from its peers will find nobody. */
-export function loseInbound(core: WorldCore, member: number): void {
+export function loseInbound(core: SimState, member: number): void {
   core.agenda.rewrite((entry) => {
     const { item } = entry;
     if (item.type !== 'peer' || item.flight.to !== member || item.flight.lost !== undefined) return entry;

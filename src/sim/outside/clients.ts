@@ -6,16 +6,16 @@
  */
 
 import type { CallEvent } from '#terminal/program.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
-import { outsideLine, type OutsideInput } from '#sim/outside/input.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
+import { externalLine, type ExternalInput } from '#sim/outside/input.ts';
 import { ClientNames } from '#sim/outside/names.ts';
-import { OUTSIDE_PROGRAM } from '#sim/outside/program.ts';
+import { EXTERNAL_PROGRAM } from '#sim/outside/program.ts';
 import type { ClientActor } from '#sim/state/client.ts';
-import { findClient, routeTo, type WorldCore, type WorldListener } from '#sim/state/world-core.ts';
-import type { World } from '#sim/world/world.ts';
+import { findClient, routeTo, type SimState, type SimListener } from '#sim/state/world-core.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** What is known of a connection when it says something for the first time. */
-export interface OutsideConnection {
+export interface ExternalConnection {
   /** As the member tells its clients: `127.0.0.1:2379`. */
   readonly endpoint: string;
   /** The header `user-agent`. */
@@ -25,14 +25,14 @@ export interface OutsideConnection {
 }
 
 /** What a connection hears. */
-export interface OutsideListener {
+export interface ExternalListener {
   call(call: number, event: CallEvent): void;
   /** Its process was ended: the connection is gone. @param refusal the limit that ended it, if one did */
   ended(refusal?: string): void;
 }
 
-interface Connection extends OutsideConnection {
-  readonly listener: OutsideListener;
+interface Connection extends ExternalConnection {
+  readonly listener: ExternalListener;
   /** Empty until the world has a process for it. */
   process: string;
   client: string;
@@ -63,7 +63,7 @@ function piecesOf(lines: readonly string[]): readonly string[] {
 }
 
 /** Mutable; one for a world. */
-export class OutsideClients {
+export class ExternalClients {
   readonly #connections = new Set<Connection>();
   /** Connections with input to submit, or that have closed. Idle connections cost nothing. */
   readonly #waiting = new Set<Connection>();
@@ -77,7 +77,7 @@ export class OutsideClients {
   #abandoned: readonly string[] = [];
 
   /** What the world must tell. */
-  readonly listener: Pick<Required<WorldListener>, 'call' | 'exited'> = {
+  readonly listener: Pick<Required<SimListener>, 'call' | 'exited'> = {
     call: (client, number, event) => {
       const key = `${client.actor}/${number}`;
       if (event.type === 'open') {
@@ -117,7 +117,7 @@ export class OutsideClients {
   }
 
   /** A connection that says something for the first time. */
-  connect(about: OutsideConnection, listener: OutsideListener): OutsideLine {
+  connect(about: ExternalConnection, listener: ExternalListener): ExternalLine {
     const connection: Connection = { ...about, listener, process: '', client: '', lines: [], pendingBytes: 0, isClosed: false };
     this.#connections.add(connection);
     return {
@@ -130,7 +130,7 @@ export class OutsideClients {
           listener.ended(`more than ${PENDING_MIB_MAX} MiB of this connection's requests are waiting for the cluster`);
           return;
         }
-        const line = outsideLine(input);
+        const line = externalLine(input);
         connection.lines.push(line);
         connection.pendingBytes += line.length;
       },
@@ -138,7 +138,7 @@ export class OutsideClients {
         connection.isClosed = true;
         if (this.#connections.has(connection)) this.#waiting.add(connection);
       },
-      isSilent: (world) => isCut(world.core, connection),
+      isSilent: (sim) => isCut(sim.core, connection),
     };
   }
 
@@ -146,12 +146,12 @@ export class OutsideClients {
    * Gives the world what was said since: one command for each connection. What a frozen client says waits.
    * @returns why something was refused
    */
-  submit(world: World): readonly string[] {
+  submit(sim: Simulator): readonly string[] {
     const refusals: string[] = [];
-    for (const process of this.#abandoned) world.submit({ type: 'signal', process, signal: 'KILL' });
+    for (const process of this.#abandoned) sim.submit({ type: 'signal', process, signal: 'KILL' });
     this.#abandoned = [];
     for (const connection of this.#waiting) {
-      const refusal = this.#submitOne(world, connection);
+      const refusal = this.#submitOne(sim, connection);
       if (refusal === undefined) continue;
       refusals.push(refusal);
       this.#forget(connection);
@@ -161,20 +161,20 @@ export class OutsideClients {
     return refusals;
   }
 
-  #submitOne(world: World, connection: Connection): string | undefined {
-    const give = (command: WorldCommand): string | undefined => {
-      const result = world.submit(command);
+  #submitOne(sim: Simulator, connection: Connection): string | undefined {
+    const give = (command: SimCommand): string | undefined => {
+      const result = sim.submit(command);
       return result.type === 'error' ? result.message : undefined;
     };
     if (connection.process === '') {
       if (connection.isClosed) return void this.#forget(connection);
       const { endpoint, agent, address } = connection;
-      connection.client = this.#names.take(world.core, agent);
+      connection.client = this.#names.take(sim.core, agent);
       // Also of a world that had such clients before.
-      this.#begun = Math.max(this.#begun + 1, world.commandCount);
+      this.#begun = Math.max(this.#begun + 1, sim.commandCount);
       connection.process = `${connection.client}#${this.#begun}`;
       this.#byProcess.set(connection.process, connection);
-      const argv = [OUTSIDE_PROGRAM, endpoint, agent, address];
+      const argv = [EXTERNAL_PROGRAM, endpoint, agent, address];
       const refusal = give({
         type: 'start',
         process: connection.process,
@@ -187,7 +187,7 @@ export class OutsideClients {
       if (refusal !== undefined) return refusal;
     }
     const { process, lines, isClosed } = connection;
-    const isFrozen = clientOf(world.core, connection)?.frozen === true;
+    const isFrozen = clientOf(sim.core, connection)?.frozen === true;
     if (isClosed) this.#forget(connection);
     if (isFrozen) return isClosed ? give({ type: 'signal', process, signal: 'KILL' }) : undefined;
     this.#waiting.delete(connection);
@@ -211,20 +211,20 @@ export class OutsideClients {
 }
 
 /** The world's end of a connection. */
-export interface OutsideLine {
-  say(input: OutsideInput): void;
+export interface ExternalLine {
+  say(input: ExternalInput): void;
   close(): void;
   /** Whether nothing comes back to it now: it is frozen, or cut off from its member. */
-  isSilent(world: World): boolean;
+  isSilent(sim: Simulator): boolean;
 }
 
 /** Returns undefined until the world has created the connection's client. */
-function clientOf(core: WorldCore, connection: Connection): ClientActor | undefined {
+function clientOf(core: SimState, connection: Connection): ClientActor | undefined {
   if (connection.client !== '') connection.actor ??= findClient(core, connection.client);
   return connection.actor;
 }
 
-function isCut(core: WorldCore, connection: Connection): boolean {
+function isCut(core: SimState, connection: Connection): boolean {
   const client = clientOf(core, connection);
   if (client === undefined) return false;
   const member = routeTo(core, connection.endpoint);

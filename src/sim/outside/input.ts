@@ -9,7 +9,7 @@ import { base64, fromBase64 } from '#base/text/base64.ts';
 import type { Bytes } from '#base/bytes.ts';
 
 /** `call` is the number that the connection gives to a call. */
-export type OutsideInput =
+export type ExternalInput =
   /** A gRPC call. `open`: more messages follow. */
   | {
       readonly do: 'call';
@@ -65,14 +65,14 @@ const schema = v.variant('do', [
   v.object({ do: v.literal('message'), call: count, body }),
   v.object({ do: v.picklist(['half-close', 'cancel']), call: count }),
   v.object({ do: v.literal('take'), call: count, bytes: count }),
-]) satisfies v.GenericSchema<unknown, OutsideInput>;
+]) satisfies v.GenericSchema<unknown, ExternalInput>;
 
-/** The line that {@link readOutsideInput} reads, with its end. */
-export const outsideLine = (input: OutsideInput): string =>
+/** The line that {@link readExternalInput} reads, with its end. */
+export const externalLine = (input: ExternalInput): string =>
   `${JSON.stringify('body' in input ? { ...input, body: base64(input.body) } : input)}\n`;
 
 /** Reads a line; undefined if it says nothing that can be done. */
-export function readOutsideInput(line: string): OutsideInput | undefined {
+export function readExternalInput(line: string): ExternalInput | undefined {
   let value: unknown;
   try {
     value = JSON.parse(line);

@@ -7,10 +7,10 @@ import { messageFromJson } from '#etcd/api/json/decode.ts';
 import { gatewayMethod } from '#etcd/api/json/gateway.ts';
 import { KVService, methodByPath } from '#etcd/api/rpc.ts';
 import { WireError } from '#etcd/api/wire.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import { readOutsideInput, type OutsideInput } from '#sim/outside/input.ts';
-import { OUTSIDE_PROGRAM } from '#sim/outside/program.ts';
+import { readExternalInput, type ExternalInput } from '#sim/outside/input.ts';
+import { EXTERNAL_PROGRAM } from '#sim/outside/program.ts';
 
 /** Longer input is not decoded a second time for a label. */
 const DATA_CHARS_MAX = 16 * 1024;
@@ -21,19 +21,19 @@ const VERBS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** `:51234 grpc-go/1.26.0`: remote port and user agent. Undefined for other programs. */
-export function outsideActivity([program, , agent = '', address = '']: readonly string[]): string | undefined {
-  return program === OUTSIDE_PROGRAM ? `${address.slice(address.lastIndexOf(':'))} ${agent}`.trim() : undefined;
+export function externalActivity([program, , agent = '', address = '']: readonly string[]): string | undefined {
+  return program === EXTERNAL_PROGRAM ? `${address.slice(address.lastIndexOf(':'))} ${agent}`.trim() : undefined;
 }
 
 /** `put foo bar`, as etcdctl would be called, for a command with which an outside client opens exactly one call. */
-export function outsideRequestLabel(command: WorldCommand): string | undefined {
+export function externalRequestLabel(command: SimCommand): string | undefined {
   if (command.type !== 'stdin' || !command.data.startsWith('{"') || command.data.length > DATA_CHARS_MAX) return undefined;
-  const inputs = command.data.trimEnd().split('\n').map(readOutsideInput);
+  const inputs = command.data.trimEnd().split('\n').map(readExternalInput);
   const [request, another] = inputs.filter((input) => input?.do === 'call' || input?.do === 'http');
   return request === undefined || another !== undefined ? undefined : labelOf(request);
 }
 
-function labelOf(request: Extract<OutsideInput, { do: 'call' | 'http' }>): string | undefined {
+function labelOf(request: Extract<ExternalInput, { do: 'call' | 'http' }>): string | undefined {
   const fallback = request.do === 'http' ? `${request.method} ${request.target}` : request.method.split('/').at(-1);
   const method = request.do === 'http' ? gatewayMethod(request.target) : methodByPath(request.method);
   const verb = VERBS.get(method?.path ?? '');

@@ -3,9 +3,9 @@
  * the names of closed connections are reused and only a limited number of names is created.
  */
 
-import { OUTSIDE_PROGRAM } from '#sim/outside/program.ts';
+import { EXTERNAL_PROGRAM } from '#sim/outside/program.ts';
 import type { ClientActor } from '#sim/state/client.ts';
-import { CLIENTS_MAX, type WorldCore } from '#sim/state/world-core.ts';
+import { CLIENTS_MAX, type SimState } from '#sim/state/world-core.ts';
 
 /** The client of all connections for which no name is left. */
 export const SHARED_CLIENT = 'other-programs';
@@ -31,7 +31,7 @@ export class ClientNames {
   #indexed = 0;
 
   /** Returns the lowest free name for a user agent, such as `grpc-go-1`, or {@link SHARED_CLIENT}. */
-  take(core: WorldCore, agent: string): string {
+  take(core: SimState, agent: string): string {
     if (this.#indexed < core.clients.size) for (const client of core.clients.values()) this.#clients.set(client.name, client);
     this.#indexed = core.clients.size;
     const kind = agentName(agent);
@@ -43,7 +43,7 @@ export class ClientNames {
         this.#clients.set(name, undefined);
       }
       const processes = Array.from(this.#clients.get(name)?.processes.values() ?? []);
-      if (processes.some(({ argv }) => argv[0] !== OUTSIDE_PROGRAM)) continue;
+      if (processes.some(({ argv }) => argv[0] !== EXTERNAL_PROGRAM)) continue;
       this.#inUse.add(name);
       return name;
     }

@@ -3,7 +3,7 @@
 import { hostPortOf } from '#base/text/host-ports.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 import { routeTo } from '#sim/state/world-core.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 export interface MemberPlace {
   readonly port: number;
@@ -23,7 +23,7 @@ const LOCAL_URL = /^http:\/\/(?:127\.0\.0\.1|localhost):(\d{1,5})\/?$/;
  * belongs to the one that started last.
  * @param first the host port of the first member
  */
-export function addressesOf({ core }: World, first: number): readonly MemberAddress[] {
+export function addressesOf({ core }: Simulator, first: number): readonly MemberAddress[] {
   return core.slots.flatMap(({ actor, config }) =>
     [...new Set([...config.clientUrls, ...config.listenClientUrls])]
       .filter((url) => url.startsWith('http') && routeTo(core, endpointOf(url)) === actor)
@@ -35,16 +35,16 @@ export function addressesOf({ core }: World, first: number): readonly MemberAddr
  * Returns the host ports of the members that have a process and accept plain HTTP.
  * @param first the host port of the first member; without it, the ports are the ones that the members advertise
  */
-export function placesOf(world: World, first?: number): readonly MemberPlace[] {
-  if (first === undefined) return advertisedPlaces(world);
-  return world.core.slots
+export function placesOf(sim: Simulator, first?: number): readonly MemberPlace[] {
+  if (first === undefined) return advertisedPlaces(sim);
+  return sim.core.slots
     .filter(({ life, config }) => (life === 'up' || life === 'frozen') && config.listenClientUrls.some((url) => url.startsWith('http://')))
     .map(({ actor, life }) => ({ port: hostPortOf(actor, first), isFrozen: life === 'frozen' }));
 }
 
-function advertisedPlaces(world: World): readonly MemberPlace[] {
+function advertisedPlaces(sim: Simulator): readonly MemberPlace[] {
   const places = new Map<number, MemberPlace>();
-  for (const { life, config } of world.core.slots) {
+  for (const { life, config } of sim.core.slots) {
     if (life !== 'up' && life !== 'frozen') continue;
     for (const url of config.clientUrls) {
       const port = Number(LOCAL_URL.exec(url)?.[1] ?? 0);

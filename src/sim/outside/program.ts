@@ -6,9 +6,9 @@
 
 import type { Program, ProgramEffect, ProgramStep } from '#terminal/program.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
-import { readOutsideInput, type OutsideInput } from '#sim/outside/input.ts';
+import { readExternalInput, type ExternalInput } from '#sim/outside/input.ts';
 
-export const OUTSIDE_PROGRAM = 'outside-client';
+export const EXTERNAL_PROGRAM = 'outside-client';
 
 /** `begun`: a line whose end has not come. */
 interface State {
@@ -16,7 +16,7 @@ interface State {
   readonly begun: string;
 }
 
-function effectsOf(endpoint: string, input: OutsideInput): readonly ProgramEffect[] {
+function effectsOf(endpoint: string, input: ExternalInput): readonly ProgramEffect[] {
   const { call } = input;
   switch (input.do) {
     case 'call': {
@@ -41,7 +41,7 @@ function effectsOf(endpoint: string, input: OutsideInput): readonly ProgramEffec
 
 const exit = (state: State, code: number): ProgramStep => ({ state: { ...state }, effects: [{ type: 'exit', code }] });
 
-export const outsideProgram: Program = {
+export const externalProgram: Program = {
   start: ({ argv }) => ({ state: { endpoint: argv[1] ?? '', begun: '' }, effects: [] }),
   step: (plain, event) => {
     const state = plain as unknown as State; // what start and step gave
@@ -54,9 +54,9 @@ export const outsideProgram: Program = {
     const lines = `${state.begun}${data}`.split('\n');
     const begun = lines.pop() ?? '';
     const effects = lines.flatMap((line): readonly ProgramEffect[] => {
-      const input = readOutsideInput(line);
+      const input = readExternalInput(line);
       return input === undefined
-        ? [{ type: 'stderr', data: utf8(`${OUTSIDE_PROGRAM}: not understood: ${line.slice(0, 200)}\n`) }]
+        ? [{ type: 'stderr', data: utf8(`${EXTERNAL_PROGRAM}: not understood: ${line.slice(0, 200)}\n`) }]
         : effectsOf(state.endpoint, input);
     });
     return { state: { endpoint: state.endpoint, begun }, effects };

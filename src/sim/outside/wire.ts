@@ -8,12 +8,12 @@ import * as v from 'valibot';
 import type { CallEvent } from '#terminal/program.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { OutsideConnection } from '#sim/outside/clients.ts';
+import type { ExternalConnection } from '#sim/outside/clients.ts';
 import type { MemberAddress, MemberPlace } from '#sim/outside/places.ts';
 
 /** From the server. `connection` is its number of a connection; `line` is one of `input.ts`. */
 export type ToTab =
-  | ({ readonly do: 'connect'; readonly connection: number } & OutsideConnection)
+  | ({ readonly do: 'connect'; readonly connection: number } & ExternalConnection)
   | { readonly do: 'say'; readonly connection: number; readonly line: string }
   | { readonly do: 'close'; readonly connection: number };
 

@@ -9,7 +9,7 @@ import * as v from 'valibot';
 import { DECISIONS, takesIndex } from '#base/decision.ts';
 import { PROFILES } from '#base/profile.ts';
 import { DATA_FILE } from '#terminal/play/play-faults.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { launchChangesSchema, launchFlagsSchema } from '#sim/run/launch-schema.ts';
 import { latencySchema } from '#sim/run/options.ts';
 
@@ -129,7 +129,7 @@ const commands = v.variant('type', [
     }),
     v.check(({ does, index }) => takesIndex(does) === (index !== undefined), 'an index is said with commit, and with nothing else'),
   ),
-]) satisfies v.GenericSchema<unknown, WorldCommand>;
+]) satisfies v.GenericSchema<unknown, SimCommand>;
 
 /** Deeper than any command goes: what lies there is left as it is, and refused. */
 const DEPTH_MAX = 8;
@@ -147,7 +147,7 @@ function tidied(value: unknown, depth = 0): unknown {
 const canonical = new WeakSet<object>();
 
 /** A world command from outside in its canonical form. Fields that are not known are left out. */
-export const worldCommandSchema = v.pipe(
+export const simCommandSchema = v.pipe(
   v.unknown(),
   v.transform((command) => tidied(command)),
   commands,
@@ -159,10 +159,10 @@ export const worldCommandSchema = v.pipe(
 
 /** A command in the form in which it is recorded, or why none can be: which field, and what is wrong with it. */
 export function canonicalCommand(
-  command: WorldCommand,
-): { readonly type: 'ok'; readonly command: WorldCommand } | { readonly type: 'error'; readonly message: string } {
+  command: SimCommand,
+): { readonly type: 'ok'; readonly command: SimCommand } | { readonly type: 'error'; readonly message: string } {
   if (canonical.has(command)) return { type: 'ok', command };
-  const parsed = v.safeParse(worldCommandSchema, command);
+  const parsed = v.safeParse(simCommandSchema, command);
   if (parsed.success) return { type: 'ok', command: parsed.output };
   const [issue] = parsed.issues;
   return { type: 'error', message: [v.getDotPath(issue) ?? 'command', issue.message].join(': ') };

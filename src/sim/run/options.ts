@@ -9,10 +9,10 @@ import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
 import type { LatencyRange, RunOptionsInput } from '#terminal/world-command.ts';
 import { MICROS_PER_SECOND, millis } from '#base/brand.ts';
-import { DEFAULT_PROFILE, isFrom, profileOf, PROFILES, type Profile } from '#base/profile.ts';
+import { DEFAULT_PROFILE, isFrom, profileOf, PROFILES, type EtcdVersion } from '#base/profile.ts';
 
 export interface RunOptions {
-  readonly profile: Profile;
+  readonly profile: EtcdVersion;
   /** Members at the start, 1 to 9. */
   readonly nodes: number;
   /** Unix milliseconds at virtual time 0. */
@@ -59,7 +59,7 @@ const EPOCH_MILLIS = 1_704_067_200_000;
 const range = (minMs: number, maxMs: number): LatencyRange => ({ minMicros: millis(minMs), maxMicros: millis(maxMs) });
 
 /** The defaults of a profile: 3.5 switched PreVote on, 3.6 takes snapshots more often. */
-export function defaultRunOptions(profile: Profile = DEFAULT_PROFILE): RunOptions {
+export function defaultRunOptions(profile: EtcdVersion = DEFAULT_PROFILE): RunOptions {
   return {
     profile,
     nodes: 3,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 
 import { parsePlay } from '#terminal/play/play-command.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
-import { encodePlain, type Plain } from '#base/plain.ts';
+import { encodePlain, type Serializable } from '#base/plain.ts';
 import { defaultRunOptions, memberConfigs, optionsFromInput } from '#sim/run/options.ts';
 import { decodeRunSpec, encodeRunSpec, newRunSpec, validateRunSpec, type RunSpec } from '#sim/run/spec.ts';
 
@@ -45,7 +45,9 @@ describe('a run as data', () => {
   it('keeps the options of a new cluster in their order, which is part of its trace', () => {
     const { options } = optionsFromInput({ enableV2: true, clientPort: 3000, broken: ['vote-twice'] });
     const read = decodeRunSpec(encodeRunSpec(newRunSpec(1, options)));
-    expect(read.type === 'ok' && encodePlain(read.spec.options as unknown as Plain)).toEqual(encodePlain(options as unknown as Plain));
+    expect(read.type === 'ok' && encodePlain(read.spec.options as unknown as Serializable)).toEqual(
+      encodePlain(options as unknown as Serializable),
+    );
   });
 
   it('keeps each command as its trace event has it, in bytes and in JSON', () => {
@@ -65,7 +67,7 @@ describe('a run as data', () => {
       return parsed.command.command;
     });
     const commands = [...spec.commands, ...played.map((command) => ({ at: 9, command }))];
-    const bytes = commands.map(({ command }) => encodePlain(command as unknown as Plain)); // a command is plain data
+    const bytes = commands.map(({ command }) => encodePlain(command as unknown as Serializable)); // a command is plain data
     for (const again of [
       decodeRunSpec(encodeRunSpec({ ...spec, commands })),
       validateRunSpec(JSON.parse(JSON.stringify({ ...spec, commands }))),
@@ -73,7 +75,7 @@ describe('a run as data', () => {
       if (again.type === 'error') throw new Error(`${again.where} ${again.message}`);
       expect(again.spec.commands).toHaveLength(commands.length);
       for (const [i, { command }] of again.spec.commands.entries())
-        expect([command, encodePlain(command as unknown as Plain)]).toEqual([commands[i]?.command, bytes[i]]); // as above
+        expect([command, encodePlain(command as unknown as Serializable)]).toEqual([commands[i]?.command, bytes[i]]); // as above
     }
   });
 

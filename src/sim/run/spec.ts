@@ -6,19 +6,19 @@
 
 import * as v from 'valibot';
 
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { equalBytes, type Bytes } from '#base/bytes.ts';
 import { DecodeError } from '#base/codec.ts';
-import { asPlain, decodePlain, encodePlain, isPlainRecord, type Plain } from '#base/plain.ts';
+import { asPlain, decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/plain.ts';
 import { profileOf } from '#base/profile.ts';
-import { worldCommandSchema } from '#sim/run/command-schema.ts';
+import { simCommandSchema } from '#sim/run/command-schema.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import { defaultRunOptions, runOptionsSchema, type RunOptions } from '#sim/run/options.ts';
 
 /** A command and the virtual time (µs) that it is applied at, before the other events of that time. */
 export interface TimedCommand {
   readonly at: number;
-  readonly command: WorldCommand;
+  readonly command: SimCommand;
 }
 
 export interface RunSpec {
@@ -48,7 +48,7 @@ const specSchema = v.strictObject({
   seed: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
   options: runOptionsSchema,
   commands: v.pipe(
-    v.array(v.strictObject({ at: v.pipe(v.number(), v.safeInteger(), v.minValue(0)), command: worldCommandSchema })),
+    v.array(v.strictObject({ at: v.pipe(v.number(), v.safeInteger(), v.minValue(0)), command: simCommandSchema })),
     v.maxLength(COMMANDS_MAX),
     v.check((list) => list.every((c, i) => c.at >= (list[i - 1]?.at ?? 0)), 'times of commands must not fall'),
   ),
@@ -82,15 +82,15 @@ function unknownField(input: unknown, output: unknown): readonly string[] | unde
   return undefined;
 }
 
-// RunOptions and WorldCommand consist of plain data only; interfaces just have no index signature.
+// RunOptions and SimCommand consist of plain data only; interfaces just have no index signature.
 
 /** Compact bytes; the same spec always gives the same. */
 export function encodeRunSpec(spec: RunSpec): Bytes {
   const defaults = new Map(Object.entries(defaultRunOptions(spec.options.profile)));
-  const options: Record<string, Plain> = { profile: spec.options.profile };
+  const options: Record<string, Serializable> = { profile: spec.options.profile };
   for (const [name, value] of Object.entries(spec.options)) {
-    const plain = value as Plain; // every option is plain data
-    if (!equalBytes(encodePlain(plain), encodePlain(defaults.get(name) as Plain))) options[name] = plain; // as above
+    const plain = value as Serializable; // every option is plain data
+    if (!equalBytes(encodePlain(plain), encodePlain(defaults.get(name) as Serializable))) options[name] = plain; // as above
   }
   return encodePlain([FORMAT, spec.engine, spec.seed, options, spec.commands.map((c) => [c.at, asPlain(c.command)])]);
 }
@@ -98,7 +98,7 @@ export function encodeRunSpec(spec: RunSpec): Bytes {
 /** Reads {@link encodeRunSpec}'s bytes, or says what is wrong where. */
 export function decodeRunSpec(bytes: Bytes): RunSpecResult {
   const failed = (message: string, where = ''): RunSpecResult => ({ type: 'error', where, message });
-  let plain: Plain;
+  let plain: Serializable;
   try {
     plain = decodePlain(bytes);
   } catch (error) {
@@ -106,16 +106,16 @@ export function decodeRunSpec(bytes: Bytes): RunSpecResult {
     throw error;
   }
   if (!Array.isArray(plain)) return failed('not a run: no list at the top');
-  const [format, engine, seed, options, commands, ...more] = plain as readonly Plain[]; // isArray forgets the items' type
+  const [format, engine, seed, options, commands, ...more] = plain as readonly Serializable[]; // isArray forgets the items' type
   if (format !== FORMAT)
     return failed(`format ${typeof format === 'number' ? format : typeof format} is not known, this page reads ${FORMAT}`);
   if (more.length > 0) return failed('more parts than a run has');
   if (!isPlainRecord(options)) return failed('must be an object', 'options');
   if (!Array.isArray(commands)) return failed('must be a list', 'commands');
-  const list = commands as readonly Plain[]; // isArray forgets the items' type
+  const list = commands as readonly Serializable[]; // isArray forgets the items' type
   const timed = list.map((c): unknown => {
     if (!Array.isArray(c) || c.length !== 2) return c;
-    const [at, command] = c as readonly Plain[]; // as above
+    const [at, command] = c as readonly Serializable[]; // as above
     return { at, command };
   });
   return validateRunSpec({ engine, seed, options: { ...defaultRunOptions(profileOf(options['profile'])), ...options }, commands: timed });

@@ -2,19 +2,19 @@
 
 import { performWork, type SyncNodeHost } from '#sim/state/node-host.ts';
 import { playScenario, type ScenarioEnd, type ScenarioSetup } from '#sim/scenario/scenario.ts';
-import type { Demand, Supply } from '#sim/hosts/demands.ts';
-import type { Instant, World } from '#sim/world/world.ts';
+import type { DriverRequest, DriverResponse } from '#sim/hosts/demands.ts';
+import type { StepBatch, Simulator } from '#sim/world/world.ts';
 
 /** Looks on while a scenario is played. */
 export interface ScenarioWatcher {
   /** A new run begins. */
-  begun?(world: World): void;
+  begun?(sim: Simulator): void;
   /** Something is about to be played; commands may be given before. */
-  due?(world: World): void;
+  due?(sim: Simulator): void;
   /** The instant's results are about to be taken. */
-  played?(instant: Instant, world: World): void;
+  played?(instant: StepBatch, sim: Simulator): void;
   /** The instant is over. */
-  over?(instant: Instant, world: World): void;
+  over?(instant: StepBatch, sim: Simulator): void;
 }
 
 /** Plays the whole file; the host is emptied whenever a new run begins. */
@@ -27,24 +27,24 @@ export function playScenarioSync(setup: ScenarioSetup, host: SyncNodeHost, watch
 }
 
 /** What members that answer at once have to say to a demand. */
-export function supplyFor(demand: Demand, host: SyncNodeHost, watcher: ScenarioWatcher = {}): Supply {
+export function supplyFor(demand: DriverRequest, host: SyncNodeHost, watcher: ScenarioWatcher = {}): DriverResponse {
   switch (demand.type) {
     case 'reset':
       host.dispose();
-      watcher.begun?.(demand.world);
+      watcher.begun?.(demand.sim);
       return { type: 'reset' };
     case 'pass':
-      watcher.due?.(demand.world);
-      return { type: 'passed', come: (demand.world.nextInstantAt() ?? Infinity) >= demand.until };
+      watcher.due?.(demand.sim);
+      return { type: 'passed', come: (demand.sim.nextStepAt() ?? Infinity) >= demand.until };
     case 'work': {
       const results = demand.instant.work.map((work) => performWork(host, work));
-      watcher.played?.(demand.instant, demand.world);
+      watcher.played?.(demand.instant, demand.sim);
       return { type: 'results', results };
     }
     case 'ask':
       return { type: 'answers', answers: demand.questions.map((q) => host.inspect(q.actor, q.inspection)) };
     case 'played':
-      watcher.over?.(demand.instant, demand.world);
+      watcher.over?.(demand.instant, demand.sim);
       return { type: 'played' };
     case 'line':
       return { type: 'line' };

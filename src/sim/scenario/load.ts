@@ -18,7 +18,7 @@ export type LoadedScenario =
   | { readonly type: 'error'; readonly message: string };
 
 /** Instants that a file may take: nobody else has the thread meanwhile. */
-export const INSTANTS_MAX = 100_000;
+export const STEPS_MAX = 100_000;
 /** Bytes of output that are kept. */
 const PRINTED_MAX = 256 * 1024;
 
@@ -29,7 +29,7 @@ export function loadScenario(
   file: string,
   text: string,
   programs: ProgramRegistry,
-  instantsMax = INSTANTS_MAX,
+  instantsMax = STEPS_MAX,
   broken: readonly BrokenRule[] = [],
 ): LoadedScenario {
   const said: Bytes[] = [];
@@ -51,14 +51,14 @@ export function loadScenario(
       print: (line: string) => add(utf8(line)),
       output: (_name: string, _stderr: boolean, data: Bytes) => add(data),
     };
-    const { world, failure } = playScenarioSync(setup, createEtcdHost(), { played });
+    const { sim, failure } = playScenarioSync(setup, createEtcdHost(), { played });
     if (failure !== undefined)
       return {
         type: 'error',
         message: `${file}:${failure.line}: ${failure.text.slice(0, 200)}\n  ${failure.message.replaceAll('\n', '\n  ')}`,
       };
     const more = bytes > PRINTED_MAX ? '… more output is not shown\n' : '';
-    return { type: 'ok', spec: world.spec(), printed: fromUtf8(concatBytes(said)) + more, end: world.now };
+    return { type: 'ok', spec: sim.spec(), printed: fromUtf8(concatBytes(said)) + more, end: sim.now };
   } catch (error) {
     if (error instanceof TooLong)
       return { type: 'error', message: `${file}: longer than ${instantsMax} instants; npm run scenario plays files of any length` };

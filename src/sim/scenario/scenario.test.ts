@@ -12,7 +12,7 @@ function play(text: string) {
     { text, programs: TOY_PROGRAMS, print: (t) => (printed += t), output: (_process, _stderr, data) => (printed += fromUtf8(data)) },
     new InProcessHost(TOY_KIND),
   );
-  return { printed, failure: end.failure, now: end.world.now, hash: end.world.traceHash().hash };
+  return { printed, failure: end.failure, now: end.sim.now, hash: end.sim.traceHash().hash };
 }
 
 describe('a scenario file', () => {

@@ -16,13 +16,13 @@ import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import { LINES_MAX } from '#sim/run/scenario-limits.ts';
 import { isWaitingForCondition, type ScenarioProgress } from '#sim/scenario/progress.ts';
 import { ShellSession, type Run } from '#sim/shell/session.ts';
-import { playBefore, playNext, type Steps, type Supply } from '#sim/hosts/demands.ts';
+import { playBefore, playNext, type Steps, type DriverResponse } from '#sim/hosts/demands.ts';
 import { parsePlay } from '#terminal/play/play-command.ts';
 import { lastLineOfCommand, parseShell } from '#terminal/shell/parse.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
-import type { WorldListener } from '#sim/state/world-core.ts';
-import { World, type Endless } from '#sim/world/world.ts';
+import type { SimListener } from '#sim/state/world-core.ts';
+import { Simulator, type Endless } from '#sim/world/world.ts';
 
 /** Where and why a scenario failed. `line` counts from 1. */
 export interface ScenarioFailure {
@@ -32,7 +32,7 @@ export interface ScenarioFailure {
 }
 
 export interface ScenarioEnd {
-  readonly world: World;
+  readonly sim: Simulator;
   readonly failure: ScenarioFailure | undefined;
 }
 
@@ -59,7 +59,7 @@ export interface ScenarioSetup {
     text: string,
   ) => { readonly type: 'ok'; readonly spec: RunSpec } | { readonly type: 'error'; readonly message: string };
   /** Hears of clients' calls and processes. */
-  readonly listener?: Pick<WorldListener, 'call' | 'member' | 'exited' | 'submitted'>;
+  readonly listener?: Pick<SimListener, 'call' | 'member' | 'exited' | 'submitted'>;
   /** Properties that checks found violated, for conditions. */
   readonly violations?: () => readonly string[];
   /** Answers `play possible`. */
@@ -79,7 +79,7 @@ export function* playScenario(setup: ScenarioSetup): Steps<ScenarioEnd> {
   const scenario = new Scenario(setup);
   setup.onStart?.(() => scenario.progress());
   const failure = yield* scenario.play();
-  return { world: yield* scenario.world(), failure };
+  return { sim: yield* scenario.sim(), failure };
 }
 
 interface Finished {
@@ -124,7 +124,7 @@ class Scenario {
   readonly #setup: ScenarioSetup;
   readonly #lines: readonly string[];
   readonly #session: ShellSession;
-  #world: World | undefined;
+  #sim: Simulator | undefined;
   #at = 0;
   /** The first line of the current command, which may span several. */
   #start = 0;
@@ -142,8 +142,8 @@ class Scenario {
     this.#lines = setup.text.split(/\r?\n/);
     const { client = 'client', violations, possible } = setup;
     this.#session = new ShellSession({
-      world: () => this.#present(),
-      now: () => this.#world?.now ?? 0,
+      sim: () => this.#present(),
+      now: () => this.#sim?.now ?? 0,
       client,
       nextProcess: () => `${client}#${this.#nextProcess++}`,
       columns: COLUMNS,
@@ -168,11 +168,11 @@ class Scenario {
   }
 
   /** The world, begun with the defaults if no line did. */
-  *world(): Steps<World> {
-    return this.#world ?? (yield* this.#begin(this.#setup.defaults ?? {}));
+  *sim(): Steps<Simulator> {
+    return this.#sim ?? (yield* this.#begin(this.#setup.defaults ?? {}));
   }
 
-  *#begin(input: RunOptionsInput): Steps<World> {
+  *#begin(input: RunOptionsInput): Steps<Simulator> {
     const { seed, options } = optionsFromInput(this.#setup.options?.(input) ?? input);
     const broken = [...new Set([...options.broken, ...(this.#setup.broken ?? [])])];
     return yield* this.#beginSpec(newRunSpec(seed, { ...options, broken }));
@@ -190,8 +190,8 @@ class Scenario {
     return undefined;
   }
 
-  *#beginSpec(spec: RunSpec): Steps<World> {
-    const listener: WorldListener = {
+  *#beginSpec(spec: RunSpec): Steps<Simulator> {
+    const listener: SimListener = {
       ...this.#setup.listener,
       output: (process, stderr, data) => {
         if (!this.#session.output(process, stderr, data)) this.#setup.output(process, stderr, data);
@@ -202,20 +202,20 @@ class Scenario {
       },
     };
     const { trace: sink, endless } = this.#setup;
-    const world = World.begin({
+    const sim = Simulator.begin({
       spec,
       programs: this.#setup.programs,
       listener,
       ...(sink === undefined ? {} : { sink }),
       ...(endless === undefined ? {} : { endless }),
     });
-    this.#world = world;
+    this.#sim = sim;
     for (const { run } of this.#background.values()) this.#session.drop(run);
     this.#background.clear();
-    yield { type: 'reset', world };
+    yield { type: 'reset', sim };
     // What is to be done at time 0 comes before its instant, as at any other time.
-    if (this.#nextTime() !== 0) yield* playNext(world);
-    return world;
+    if (this.#nextTime() !== 0) yield* playNext(sim);
+    return sim;
   }
 
   *play(): Steps<ScenarioFailure | undefined> {
@@ -223,7 +223,7 @@ class Scenario {
     for (; this.#at < this.#lines.length; this.#at++) {
       for (let next: number | undefined = this.#at + 1; next !== undefined;) {
         this.#at = next - 1;
-        const supply: Supply = yield { type: 'line', line: next, world: this.#world };
+        const supply: DriverResponse = yield { type: 'line', line: next, sim: this.#sim };
         next = supply.type === 'line' ? supply.next : undefined;
       }
       const number = this.#at;
@@ -242,9 +242,9 @@ class Scenario {
   *#line(text: string, atMicros: number | undefined, body: ScenarioBody): Steps<string | undefined> {
     if (body.type === 'blank') return undefined;
     if (atMicros !== undefined) {
-      const world = yield* this.world();
-      if (atMicros < world.now) return `${atMicros / 1000} ms has passed: it is ${world.now / 1000} ms`;
-      yield* playBefore(world, simTime(atMicros));
+      const sim = yield* this.sim();
+      if (atMicros < sim.now) return `${atMicros / 1000} ms has passed: it is ${sim.now / 1000} ms`;
+      yield* playBefore(sim, simTime(atMicros));
     }
     switch (body.type) {
       case 'input':
@@ -276,12 +276,12 @@ class Scenario {
     const words = body.open ? undefined : playWords(body.line);
     const play = words === undefined || 'type' in words ? undefined : parsePlay(words);
     if (play?.type !== 'ok' || play.command.type !== 'world') return yield* this.#command(text, body);
-    const world = this.#present();
+    const sim = this.#present();
     this.#setup.print(`$ ${text.trim()}\n`);
-    const result = world.submit(play.command.command);
+    const result = sim.submit(play.command.command);
     const output = result.type === 'error' ? `play: ${result.message}` : '';
     this.#last = { output, code: result.type === 'error' ? 1 : 0 };
-    if (this.#nextTime() !== atMicros) yield* playNext(world);
+    if (this.#nextTime() !== atMicros) yield* playNext(sim);
     return result.type === 'error' && !this.#isExpected() ? output : undefined;
   }
 
@@ -305,7 +305,7 @@ class Scenario {
     this.#setup.print(`$ ${shown}\n`);
     const input = this.#takeInput();
     // Whatever is not `play new` and nothing else runs in a world.
-    if (this.#world === undefined && !isPlayNew(line)) yield* this.world();
+    if (this.#sim === undefined && !isPlayNew(line)) yield* this.sim();
     if (body.name !== undefined && this.#background.has(body.name)) return `there is a background command ${body.name} already`;
     const said = new Said();
     const name = body.name ?? this.#setup.client ?? 'client';
@@ -331,7 +331,7 @@ class Scenario {
   #finish(run: Run): Steps<string | undefined> {
     return driveSession(
       this.#session,
-      { world: () => this.#present(), now: () => this.#world?.now ?? 0 },
+      { sim: () => this.#present(), now: () => this.#sim?.now ?? 0 },
       () => run.task.done,
       (wanted) => this.#beginWanted(wanted),
     );
@@ -347,9 +347,9 @@ class Scenario {
     return false;
   }
 
-  #present(): World {
-    if (this.#world === undefined) throw new TypeError('a command runs in a world');
-    return this.#world;
+  #present(): Simulator {
+    if (this.#sim === undefined) throw new TypeError('a command runs in a world');
+    return this.#sim;
   }
 
   /** `< text` lines that follow the present one. */
@@ -388,10 +388,10 @@ class Scenario {
   }
 
   *#signal(body: Extract<ScenarioBody, { readonly type: 'signal' }>): Steps<string | undefined> {
-    const world = yield* this.world();
+    const sim = yield* this.sim();
     const known = this.#background.get(body.name);
     if (known === undefined || known.run.task.done || known.run.group.processes.size === 0) {
-      const refusal = world.submit({ type: 'signal', process: body.name, signal: body.signal });
+      const refusal = sim.submit({ type: 'signal', process: body.name, signal: body.signal });
       if (refusal.type === 'error') return refusal.message;
     } else this.#session.signal(known.run, body.signal);
     yield* this.#applied();

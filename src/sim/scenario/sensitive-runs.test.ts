@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { sensitiveContent, SensitiveContent } from '#base/files/sensitive-content.ts';
 import { utf8 } from '#base/bytes.ts';
-import { outsideLine, type OutsideInput } from '#sim/outside/input.ts';
-import { OUTSIDE_PROGRAM } from '#sim/outside/program.ts';
+import { externalLine, type ExternalInput } from '#sim/outside/input.ts';
+import { EXTERNAL_PROGRAM } from '#sim/outside/program.ts';
 import { copiedKeys } from '#sim/scenario/copied-keys.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -72,8 +72,8 @@ it('recognizes a copy of a real cluster', () => {
 
 describe('external clients', () => {
   const body = utf8('x');
-  const call = (method: string): OutsideInput & { do: 'call' } => ({ do: 'call', call: 1, method: `/etcdserverpb.${method}`, body });
-  const http = (method: string, target: string, ...headers: [string, string][]): OutsideInput => ({
+  const call = (method: string): ExternalInput & { do: 'call' } => ({ do: 'call', call: 1, method: `/etcdserverpb.${method}`, body });
+  const http = (method: string, target: string, ...headers: [string, string][]): ExternalInput => ({
     do: 'http',
     call: 1,
     method,
@@ -83,10 +83,10 @@ describe('external clients', () => {
   });
 
   /** Sends the line one character at a time, as it may be split anywhere. */
-  function foundIn(input: OutsideInput) {
+  function foundIn(input: ExternalInput) {
     const content = new SensitiveContent();
-    content.add({ type: 'start', process: 'p', argv: [OUTSIDE_PROGRAM] });
-    for (const data of outsideLine(input)) content.add({ type: 'stdin', process: 'p', data });
+    content.add({ type: 'start', process: 'p', argv: [EXTERNAL_PROGRAM] });
+    for (const data of externalLine(input)) content.add({ type: 'stdin', process: 'p', data });
     return content.found;
   }
 

@@ -2,7 +2,7 @@
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import { resolveTargets } from '#sim/state/names.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** Of a command: its words, the member's name if one stands before it, and its environment. */
 interface PlacedCommand {
@@ -12,9 +12,9 @@ interface PlacedCommand {
 }
 
 /** The words with that member's endpoint first: as a URL for etcdctl for v2, which wants one. A text is an error. */
-export function endpointFirst(world: World, { argv, node, env }: PlacedCommand): readonly string[] | string {
+export function endpointFirst(sim: Simulator, { argv, node, env }: PlacedCommand): readonly string[] | string {
   if (node === undefined) return argv;
-  const resolved = resolveTargets(world.core, [node]);
+  const resolved = resolveTargets(sim.core, [node]);
   if (resolved.type === 'error') return resolved.message;
   const [first, ...more] = resolved.targets;
   if (first?.target.type !== 'member' || more.length > 0) return `at ${node}: one member is needed`;

@@ -1,16 +1,16 @@
 /** Plays a world for a shell: looks what it waits for, plays instants until something of it has come, and answers. */
 
 import { simTime } from '#base/brand.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { COMMAND_MICROS_MAX, holds, passTo, playNext, type Steps } from '#sim/hosts/demands.ts';
 import type { ShellSession } from '#sim/shell/session.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /**
  * What a wait is answered with, or undefined while it has to wait. `played` says that an instant was since it began.
  */
-type Verdict = { readonly answer: Plain } | undefined;
+type Verdict = { readonly answer: Serializable } | undefined;
 
 /** What asks for another run. */
 export type NewRun = Extract<JobWait, { readonly type: 'new' | 'load' }>;
@@ -21,7 +21,7 @@ export type NewRun = Extract<JobWait, { readonly type: 'new' | 'load' }>;
  */
 export function* driveSession(
   session: ShellSession,
-  place: { readonly world: () => World; readonly now: () => number },
+  place: { readonly sim: () => Simulator; readonly now: () => number },
   isDone: () => boolean,
   begin: (wanted: NewRun) => Steps<string | undefined>,
 ): Steps<string | undefined> {
@@ -36,23 +36,23 @@ export function* driveSession(
         session.answer(ticket, refusal ?? true);
         return yield* driveSession(session, place, isDone, begin);
       }
-      const verdict = yield* judge(place.world(), wait, served.has(ticket));
+      const verdict = yield* judge(place.sim(), wait, served.has(ticket));
       if (verdict === undefined) continue;
       session.answer(ticket, verdict.answer);
       answered = true;
     }
     if (answered) continue;
     served = new Set(session.waits().map((w) => w.ticket));
-    const stuck = yield* goOn(session, place.world(), limit);
+    const stuck = yield* goOn(session, place.sim(), limit);
     if (stuck !== undefined) return stuck;
   }
   return undefined;
 }
 
-function* judge(world: World, wait: JobWait, wasPlayed: boolean): Steps<Verdict> {
+function* judge(sim: Simulator, wait: JobWait, wasPlayed: boolean): Steps<Verdict> {
   const hasPassed = (at: number): boolean => {
-    const next = world.nextInstantAt();
-    return world.now >= at && (next === undefined || next > at);
+    const next = sim.nextStepAt();
+    return sim.now >= at && (next === undefined || next > at);
   };
   switch (wait.type) {
     case 'new':
@@ -66,7 +66,7 @@ function* judge(world: World, wait: JobWait, wasPlayed: boolean): Steps<Verdict>
     case 'time':
       return hasPassed(wait.at) ? { answer: true } : undefined;
     case 'condition':
-      if (yield* holds(world, wait.condition)) return { answer: true };
+      if (yield* holds(sim, wait.condition)) return { answer: true };
       return hasPassed(wait.limit) ? { answer: false } : undefined;
     case 'break':
       return { answer: { text: 'breakpoints stop the time of the page: here, wait with play until', failed: true } };
@@ -79,9 +79,9 @@ function* judge(world: World, wait: JobWait, wasPlayed: boolean): Steps<Verdict>
 }
 
 /** One instant, or time up to the next end of a wait. */
-function* goOn(session: ShellSession, world: World, limit: number): Steps<string | undefined> {
+function* goOn(session: ShellSession, sim: Simulator, limit: number): Steps<string | undefined> {
   const waits = session.waits();
-  const next = world.nextInstantAt();
+  const next = sim.nextStepAt();
   let until = Infinity;
   for (const { wait } of waits) {
     if (wait.type === 'time') until = Math.min(until, wait.at);
@@ -89,7 +89,7 @@ function* goOn(session: ShellSession, world: World, limit: number): Steps<string
   }
   if (waits.length === 0) return 'it waits for nothing that could come';
   if (Math.min(next ?? Infinity, until) > limit) return `it has not ended within ${COMMAND_MICROS_MAX / 1_000_000} s of virtual time`;
-  if (next !== undefined && next <= until) yield* playNext(world);
-  else yield* passTo(world, simTime(Math.max(world.now, until)));
+  if (next !== undefined && next <= until) yield* playNext(sim);
+  else yield* passTo(sim, simTime(Math.max(sim.now, until)));
   return undefined;
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
 const COLUMNS = 200;
-const lab36 = (nodes = 1): ShellLab => {
-  const lab = new ShellLab({ ...defaultRunOptions('3.6'), nodes }, {}, COLUMNS);
+const lab36 = (nodes = 1): ShellFixture => {
+  const lab = new ShellFixture({ ...defaultRunOptions('3.6'), nodes }, {}, COLUMNS);
   lab.pass(1000);
   return lab;
 };
@@ -65,17 +65,17 @@ describe('a cluster of etcd 3.6', () => {
 
   it('waits before it deletes a range that nobody vouches for, and Ctrl-C keeps the keys', () => {
     lab.line('etcdctl put b1 1; etcdctl put b2 2');
-    const before = lab.world.now;
+    const before = lab.sim.now;
     const stopped = lab.begin('etcdctl del b c', undefined);
     lab.pass(500);
     lab.session.signal(stopped.run, 'INT');
     lab.finish(stopped.run);
     expect(lab.line('etcdctl get b --prefix --keys-only | grep .').stdout).toBe('b1\nb2\n');
-    const asked = lab.world.now;
+    const asked = lab.sim.now;
     expect(asked - before).toBeLessThan(2_000_000);
     const { all } = lab.line('etcdctl del b c');
     expect(all).toMatch(/^Warning: Keys between "b" and "c" will be deleted\. .*\n2\n$/);
-    expect(lab.world.now - asked).toBeGreaterThan(2_000_000);
+    expect(lab.sim.now - asked).toBeGreaterThan(2_000_000);
     expect(lab.line('etcdctl del --range b c').all).toBe('0\n');
   });
 });
@@ -103,10 +103,10 @@ describe('what only another release has', () => {
     ['3.6', 'ETCDCTL_API=2 etcdctl set a 1', 'etcd 3.6 has no v2 API'],
     ['3.4.23', 'etcdctl auth status', '`etcdctl auth status` is of etcd 3.5'],
   ])('%s: %s', (profile, line, note) => {
-    const lab = new ShellLab({ ...defaultRunOptions(profile), nodes: 1 }, {}, COLUMNS);
+    const lab = new ShellFixture({ ...defaultRunOptions(profile), nodes: 1 }, {}, COLUMNS);
     expect(lab.line(line).stderr).toContain(`note: ${note}`);
     // Whoever reads what it says by a program gets etcd's own words.
-    const plain = new ShellLab({ ...defaultRunOptions(profile), nodes: 1 });
+    const plain = new ShellFixture({ ...defaultRunOptions(profile), nodes: 1 });
     expect(plain.line(line).stderr).not.toContain('note:');
   });
 });
@@ -128,7 +128,7 @@ it('once auth is on, every call needs a user, and more of them root', () => {
 });
 
 it('member list can be answered by one member alone', () => {
-  const lab = new ShellLab({ nodes: 3, profile: '3.6' });
+  const lab = new ShellFixture({ nodes: 3, profile: '3.6' });
   lab.pass(2000);
   lab.line('play kill etcd-2 etcd-3');
   expect(lab.line('etcdctl member list --command-timeout=1s').stderr).toBe('Error: context deadline exceeded\n');

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
 /** Pieces of lines, whole and broken. */
 const piece = fc.constantFrom(
@@ -14,7 +14,7 @@ const piece = fc.constantFrom(
 const line = fc.array(piece, { minLength: 1, maxLength: 8 }).map((pieces) => pieces.join(' '));
 
 it('any line gives the prompt back, at the latest after Ctrl-C, and the shell goes on', () => {
-  const lab = new ShellLab({ nodes: 1 }, {}, 80);
+  const lab = new ShellFixture({ nodes: 1 }, {}, 80);
   fc.assert(
     fc.property(line, fc.constantFrom('', 'x\n', '{"a":1}\n'), (text, input) => {
       lab.typed(text, input, false, 40);
@@ -32,7 +32,7 @@ it.each([
   ['timeout 1 mv f g etcdctl put a 1', 'is not a directory', 1],
   ['timeout 1 exit 3', '', 3],
 ])('%s is said to have failed', (text, said, code) => {
-  const lab = new ShellLab({ nodes: 1 }, {}, 80);
+  const lab = new ShellFixture({ nodes: 1 }, {}, 80);
   const end = lab.line(`${text}; echo code $?`);
   expect(end.stderr).toContain(said);
   expect(end.stdout).toContain(`code ${code}`);

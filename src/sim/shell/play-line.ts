@@ -5,7 +5,7 @@ import type { PlayContext } from '#terminal/play/play-nodes.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import type { LoadSettings } from '#terminal/load-settings.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { BreakAction, CertsSettings, WorldCommand } from '#terminal/world-command.ts';
+import type { BreakAction, CertsSettings, SimCommand } from '#terminal/world-command.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -20,7 +20,7 @@ import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import type { BreakAnswer, JobWait } from '#sim/conditions/waits.ts';
 import { loadCommands } from '#sim/traffic/load-commands.ts';
 import { statusText } from '#sim/shell/status-text.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** What is said of a file. */
 export interface PossibleState {
@@ -36,7 +36,7 @@ const SYNTAX = 2;
 
 /** Where a `play` command is given. */
 export interface PlayPlace {
-  readonly world: () => World;
+  readonly sim: () => Simulator;
   readonly say: (stderr: boolean, text: string) => Task<void, JobWait>;
   /** Reads a file of the shell's. */
   readonly read: (path: string) => Task<FileAnswer, JobWait>;
@@ -50,9 +50,9 @@ export interface PlayPlace {
   readonly possible?: ((file: Bytes) => PossibleState) | undefined;
 }
 
-const contextOf = (world: World): PlayContext => ({
-  members: world.core.slots.map((s) => s.name),
-  clients: [...world.core.clients.values()].map((c) => c.name),
+const contextOf = (sim: Simulator): PlayContext => ({
+  members: sim.core.slots.map((s) => s.name),
+  clients: [...sim.core.clients.values()].map((c) => c.name),
   events: EVENT_KINDS,
 });
 
@@ -60,7 +60,7 @@ const wait = (w: JobWait) => ({ type: 'host', wait: w }) as const;
 
 /** Gives the exit code. @param words those after `play` */
 export function* playLine(words: readonly Word[], place: PlayPlace): Task<number, JobWait> {
-  const parsed = parsePlay(words, words[0]?.text === 'new' ? undefined : contextOf(place.world()));
+  const parsed = parsePlay(words, words[0]?.text === 'new' ? undefined : contextOf(place.sim()));
   if (parsed.type === 'error') {
     yield* place.say(true, `play: ${parsed.message}\n`);
     return SYNTAX;
@@ -73,7 +73,7 @@ export function* playLine(words: readonly Word[], place: PlayPlace): Task<number
       yield wait({ type: 'new', options: command.options });
       return 0;
     case 'run':
-      yield wait({ type: 'time', at: simTime(place.world().now + command.micros) });
+      yield wait({ type: 'time', at: simTime(place.sim().now + command.micros) });
       return 0;
     case 'until':
       return yield* runUntil(command.condition, command.withinMicros, place);
@@ -82,7 +82,7 @@ export function* playLine(words: readonly Word[], place: PlayPlace): Task<number
     case 'traffic':
       return yield* traffic(command.load, place);
     case 'status':
-      yield* place.say(false, statusText(place.world()));
+      yield* place.say(false, statusText(place.sim()));
       return 0;
     case 'script':
       return yield* script(place);
@@ -101,8 +101,8 @@ export function* playLine(words: readonly Word[], place: PlayPlace): Task<number
   }
 }
 
-function* submit(command: WorldCommand, place: PlayPlace): Task<number, JobWait> {
-  const result = place.world().submit(command);
+function* submit(command: SimCommand, place: PlayPlace): Task<number, JobWait> {
+  const result = place.sim().submit(command);
   if (result.type === 'error') {
     yield* place.say(true, `play: ${result.message}\n`);
     return FAILED;
@@ -116,12 +116,12 @@ function* script(place: PlayPlace): Task<number, JobWait> {
     yield* place.say(true, 'play: this run began from the disks of an earlier one, and its commands alone do not lead to it\n');
     return FAILED;
   }
-  const world = place.world();
-  const text = runScript(world);
-  const problem = world.isRecorded ? whyUnreadable(text) : 'it was not recorded in full';
+  const sim = place.sim();
+  const text = runScript(sim);
+  const problem = sim.isRecorded ? whyUnreadable(text) : 'it was not recorded in full';
   yield* place.say(problem !== undefined, problem === undefined ? text : `play: this run cannot be written as a scenario: ${problem}\n`);
   if (problem !== undefined) return FAILED;
-  const sensitive = sensitiveContent(world.spec().commands);
+  const sensitive = sensitiveContent(sim.spec().commands);
   if (sensitive.length > 0) yield* place.say(true, `${sensitiveWarning('this script', sensitive)}\n`);
   return 0;
 }
@@ -156,7 +156,7 @@ function* possible(path: string, place: PlayPlace): Task<number, JobWait> {
 }
 
 function* certs(settings: CertsSettings, place: PlayPlace): Task<number, JobWait> {
-  const { now, options } = place.world();
+  const { now, options } = place.sim();
   const at = Math.floor((options.epochMillis + now / 1000) / 1000);
   const result = yield* makeCerts(settings, { now: at, moment: `${options.epochMillis}/${now}`, file: place.file });
   if (result.type === 'ok') yield* place.say(false, result.lines.map((line) => `${line}\n`).join(''));
@@ -166,13 +166,13 @@ function* certs(settings: CertsSettings, place: PlayPlace): Task<number, JobWait
 
 /** All at once: the clients of a load start in the same instant. */
 function* traffic(load: LoadSettings | undefined, place: PlayPlace): Task<number, JobWait> {
-  const commands = loadCommands(place.world(), load);
+  const commands = loadCommands(place.sim(), load);
   if (commands.length === 0) {
     yield* place.say(true, 'play: no traffic is running\n');
     return FAILED;
   }
   for (const command of commands) {
-    const result = place.world().submit(command);
+    const result = place.sim().submit(command);
     if (result.type === 'ok') continue;
     yield* place.say(true, `play: ${result.message}\n`);
     return FAILED;
@@ -182,15 +182,15 @@ function* traffic(load: LoadSettings | undefined, place: PlayPlace): Task<number
 }
 
 function* runUntil(condition: string, withinMicros: number, place: PlayPlace): Task<number, JobWait> {
-  const world = place.world();
-  const parsed = parsePredicate(condition, contextOf(world));
+  const sim = place.sim();
+  const parsed = parsePredicate(condition, contextOf(sim));
   if (parsed.type === 'error') {
     yield* place.say(true, `play: ${parsed.message}\n`);
     return SYNTAX;
   }
   const { violations } = place;
   const watched = new Condition({ predicate: parsed.predicate, since: 'first-look', ...(violations === undefined ? {} : { violations }) });
-  const holds = yield wait({ type: 'condition', condition: watched, limit: simTime(world.now + withinMicros) });
+  const holds = yield wait({ type: 'condition', condition: watched, limit: simTime(sim.now + withinMicros) });
   if (holds === true) return 0;
   yield* place.say(true, `play: not within ${withinMicros / 1000} ms of virtual time: ${condition}\n`);
   return FAILED;

@@ -5,7 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
 const scripts = readFileSync(new URL('./testdata/runbooks.txt', import.meta.url), 'utf8')
   .split(/^=== /m)
@@ -17,7 +17,7 @@ const scripts = readFileSync(new URL('./testdata/runbooks.txt', import.meta.url)
 
 describe('a script prints what it prints beside a real etcd', () => {
   it.each(scripts)('$name', ({ script, code, stdout }) => {
-    const lab = new ShellLab({ newerGateway: true });
+    const lab = new ShellFixture({ newerGateway: true });
     lab.line(`cat > script.sh <<'END OF SCRIPT'\n${script}END OF SCRIPT`);
     expect(lab.line('bash script.sh')).toMatchObject({ stdout, code });
   });

@@ -1,9 +1,9 @@
 /** Lines of scripts and runbooks as people write them, with what a shell beside a real etcd does. */
 
 import { describe, expect, it } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
-const lab = new ShellLab({ nodes: 3 });
+const lab = new ShellFixture({ nodes: 3 });
 
 describe('standard input belongs to whoever reads it', () => {
   it.each([
@@ -87,7 +87,7 @@ describe('what the client logs, when it is asked to', () => {
 });
 
 describe('the database file of a member', () => {
-  const copies = new ShellLab({ nodes: 1 });
+  const copies = new ShellFixture({ nodes: 1 });
 
   it('is copied while the member runs, and restored without its hash', () => {
     expect(copies.line('etcdutl snapshot status default.etcd/member/snap/db').stderr).toContain('look at a copy, which cp makes');
@@ -106,7 +106,7 @@ describe('the database file of a member', () => {
   });
 
   it('is copied from a member that was stopped, with all that it had applied', () => {
-    const stopped = new ShellLab({ nodes: 3 });
+    const stopped = new ShellFixture({ nodes: 3 });
     stopped.line('etcdctl put a 1; etcdctl put a 2; sleep 1; play kill all; cp etcd-2.etcd/member/snap/db old.db');
     expect(stopped.line('etcdutl snapshot status old.db -w json | jq .revision').stdout).toBe('3\n');
     stopped.line('etcdutl snapshot restore old.db --skip-hash-check --data-dir alone; etcd --data-dir alone 2> alone.log &');
@@ -117,7 +117,7 @@ describe('the database file of a member', () => {
 });
 
 it('check datascale writes keys, reads the memory of the process, and tidies up', () => {
-  const scaled = new ShellLab({ nodes: 1 });
+  const scaled = new ShellFixture({ nodes: 1 });
   const { stdout, code } = scaled.line('etcdctl check datascale');
   expect(code).toBe(0);
   expect(stdout).toContain(
@@ -128,7 +128,7 @@ it('check datascale writes keys, reads the memory of the process, and tidies up'
 });
 
 it('every member tells how far its peers are, as often as a real one', () => {
-  const probed = new ShellLab({ nodes: 3 });
+  const probed = new ShellFixture({ nodes: 3 });
   const trips = (port: number): readonly string[] => {
     const name = 'etcd_network_peer_round_trip_time_seconds';
     return probed
@@ -148,17 +148,17 @@ it.each([
   ['3.4.23', '412'],
   ['3.5', '400'],
 ] as const)('a failed precondition over HTTP in %s is %s', (profile, status) => {
-  expect(new ShellLab({ profile }).line(`curl -s -o /dev/null -w '%{http_code}' 127.0.0.1:2379/v3/auth/enable -d '{}'`).stdout).toBe(
+  expect(new ShellFixture({ profile }).line(`curl -s -o /dev/null -w '%{http_code}' 127.0.0.1:2379/v3/auth/enable -d '{}'`).stdout).toBe(
     status,
   );
 });
 
 it('a member with the v2 API has no /livez', () => {
-  expect(new ShellLab({ enableV2: true }).line('curl -s 127.0.0.1:2379/livez').stdout).toBe('404 page not found\n');
+  expect(new ShellFixture({ enableV2: true }).line('curl -s 127.0.0.1:2379/livez').stdout).toBe('404 page not found\n');
 });
 
 it('a lock runs a script or a program by its path', () => {
-  const lab = new ShellLab();
+  const lab = new ShellFixture();
   lab.line("cd /tmp; echo 'echo $1 $ETCD_LOCK_REV; exit 3' > job");
   expect(lab.line('etcdctl lock l ./job a')).toMatchObject({ all: 'a 2\nError: exit status 3\n', code: 3 });
   expect(lab.line("etcdctl lock l -- /bin/sh -c 'echo b'").all).toBe('b\n');

@@ -6,13 +6,13 @@
 import { base64 } from '#base/text/base64.ts';
 import { HOME, resolvePath, type FileAnswer, type FolderEntry, type PlainFileRequest } from '#terminal/file-request.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { concatBytes, equalBytes, fromUtf8, utf8 } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { directoriesUnder, MEMBER_FOLDER, memberPath, missingFolder } from '#sim/files/member-files.ts';
 import { memberFoldersIn } from '#sim/files/member-listing.ts';
 import { isRunning } from '#sim/state/world-core.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 import { movableOwner } from '#sim/files/move-directory.ts';
 import { isRemovable, touchesMember } from '#sim/files/process-files.ts';
 import { contentOf, listIn, readIn, type Place } from '#sim/shell/server/data-directory.ts';
@@ -27,9 +27,9 @@ const KEPT: FileAnswer = {
 };
 
 /** Changes and looks; paths are absolute. */
-export function* sessionFile(world: World, request: PlainFileRequest): Task<FileAnswer, JobWait> {
-  const { core } = world;
-  if (request.type !== 'read' && request.type !== 'list') return yield* change(world, request);
+export function* sessionFile(sim: Simulator, request: PlainFileRequest): Task<FileAnswer, JobWait> {
+  const { core } = sim;
+  if (request.type !== 'read' && request.type !== 'list') return yield* change(sim, request);
   const place = memberPath(core, request.path);
   const own = core.files.do(request);
   if (place === undefined) return withEntries(own, memberFoldersIn(core, request.path));
@@ -43,28 +43,28 @@ function withEntries(answer: FileAnswer, more: readonly FolderEntry[]): FileAnsw
   return { ...answer, entries: [...byName.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1)) };
 }
 
-function* change(world: World, request: Change): Task<FileAnswer, JobWait> {
-  const { core } = world;
-  if (request.type === 'remove' && isRemovable(core, request)) return yield* submit(world, request);
+function* change(sim: Simulator, request: Change): Task<FileAnswer, JobWait> {
+  const { core } = sim;
+  if (request.type === 'remove' && isRemovable(core, request)) return yield* submit(sim, request);
   if (request.type === 'rename') {
-    if (movableOwner(core, request) !== undefined) return yield* submit(world, request);
+    if (movableOwner(core, request) !== undefined) return yield* submit(sim, request);
     for (const place of directoriesUnder(core, request.path)) {
-      const released = yield* release(world, place);
+      const released = yield* release(sim, place);
       if (released.type === 'error') return released;
     }
   }
   if (touchesMember(core, request)) return KEPT;
   const folder = missingFolder(core, request.type === 'rename' ? request.to : request.path);
-  if (folder !== undefined) yield* submit(world, { type: 'mkdir', path: folder, parents: true });
-  return core.files.wouldRefuse(request) ?? (yield* submit(world, request));
+  if (folder !== undefined) yield* submit(sim, { type: 'mkdir', path: folder, parents: true });
+  return core.files.wouldRefuse(request) ?? (yield* submit(sim, request));
 }
 
 /** Makes files of the machine of a stopped member's data, as a restored directory is, so that they can go anywhere. */
-function* release(world: World, place: Place): Task<FileAnswer, JobWait> {
+function* release(sim: Simulator, place: Place): Task<FileAnswer, JobWait> {
   const files = yield* contentOf(place);
   if (isRunning(place.slot)) return KEPT;
   const data = concatBytes(files.map(({ bytes }) => bytes));
-  const refusal = world.core.files.wouldRefuse({ type: 'write', path: `${HOME}/.room`, data, append: true });
+  const refusal = sim.core.files.wouldRefuse({ type: 'write', path: `${HOME}/.room`, data, append: true });
   if (refusal !== undefined) return refusal;
   const changes: Change[] = [{ type: 'remove', path: `${place.directory}/${MEMBER_FOLDER}`, recursive: true }];
   for (const { name: path, bytes } of files) {
@@ -72,13 +72,13 @@ function* release(world: World, place: Place): Task<FileAnswer, JobWait> {
     for (let at = 0; at < bytes.length; at += PIECE_BYTES)
       changes.push({ type: 'write', path, data: bytes.subarray(at, at + PIECE_BYTES), append: true });
   }
-  return yield* submit(world, ...changes);
+  return yield* submit(sim, ...changes);
 }
 
 /** All in one instant. */
-function* submit(world: World, ...changes: readonly Change[]): Task<FileAnswer, JobWait> {
+function* submit(sim: Simulator, ...changes: readonly Change[]): Task<FileAnswer, JobWait> {
   for (const one of changes) {
-    const result = world.submit(commandOf(one));
+    const result = sim.submit(commandOf(one));
     if (result.type === 'error') return { type: 'error', code: 'EINVAL', message: result.message };
   }
   yield { type: 'host', wait: { type: 'applied' } };
@@ -87,7 +87,7 @@ function* submit(world: World, ...changes: readonly Change[]): Task<FileAnswer, 
 
 type Change = Exclude<PlainFileRequest, { readonly type: 'read' | 'list' }>;
 
-function commandOf(request: Change): Extract<WorldCommand, { readonly type: 'file' }> {
+function commandOf(request: Change): Extract<SimCommand, { readonly type: 'file' }> {
   const base = { type: 'file', path: request.path, text: '', base64: false } as const;
   switch (request.type) {
     case 'write': {

@@ -1,8 +1,8 @@
 import { describe, expect, it, test } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
 /** One cluster for all lines of a group: each leaves nothing that another would see. */
-const lab = new ShellLab({ nodes: 3 });
+const lab = new ShellFixture({ nodes: 3 });
 
 describe('the language of the shell', () => {
   it.each([
@@ -154,9 +154,9 @@ describe('programs of the world in a shell', () => {
   });
 
   it('a run records the programs and files that came out of a line, never the line', () => {
-    const before = lab.world.spec().commands.length;
+    const before = lab.sim.spec().commands.length;
     lab.line('for i in 1 2; do etcdctl put r$i $i > out.txt; done; echo $(cat out.txt) | tr O o; rm out.txt');
-    const made = lab.world
+    const made = lab.sim
       .spec()
       .commands.slice(before)
       .map(({ command }) =>
@@ -270,12 +270,12 @@ describe('Ctrl-C', () => {
     lab.session.signal(run, 'INT');
     expect(run.task.done).toBe(true);
     lab.pass(100);
-    expect([...lab.world.core.clients.values()].flatMap((c) => [...c.processes.keys()])).toEqual([]);
+    expect([...lab.sim.core.clients.values()].flatMap((c) => [...c.processes.keys()])).toEqual([]);
   });
 });
 
 test('`at NODE:` gives etcdctl for v2 and for v3 the endpoint that it takes', () => {
-  const v2 = new ShellLab({ nodes: 3, enableV2: true });
+  const v2 = new ShellFixture({ nodes: 3, enableV2: true });
   expect(v2.line('at etcd-2: ETCDCTL_API=2 etcdctl set /a 1')).toMatchObject({ stdout: '1\n', stderr: '', code: 0 });
   expect(v2.line('at leader: ETCDCTL_API=2 etcdctl get /a')).toMatchObject({ stdout: '1\n', code: 0 });
   expect(v2.line('at etcd-2: etcdctl put a 1')).toMatchObject({ stdout: 'OK\n', code: 0 });

@@ -15,7 +15,7 @@ import { BROKEN_PIPE, writeTo, type Sink, type Streams } from '#terminal/shell/s
 import { Interrupted, Scheduler, type HostWait, type Task, type TaskGroup, type TaskHandle } from '#terminal/shell/task.ts';
 import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { endpointFirst } from '#sim/shell/at-node.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { absolute } from '#sim/files/process-files.ts';
@@ -25,7 +25,7 @@ import { ServerJobs } from '#sim/shell/server/server-jobs.ts';
 import { sessionFile } from '#sim/shell/session-files.ts';
 import { readsAtOnce, readsInput } from '#sim/shell/standard-input.ts';
 import { newestRelease } from '#sim/state/releases.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 import { FileDates } from '#terminal/shell/file-dates.ts';
 
 const NOT_STARTED = 126;
@@ -34,7 +34,7 @@ const HISTORY_MAX = 1000;
 
 export interface SessionSetting {
   /** The world of this moment. Asked for by everything but `play new`. */
-  readonly world: () => World;
+  readonly sim: () => Simulator;
   /** Virtual µs, 0 before the first world. */
   readonly now: () => number;
   /** The client that runs its processes. */
@@ -99,7 +99,7 @@ export class ShellSession {
     this.#setting = setting;
     const { columns, env, interactive } = setting;
     this.#servers = new ServerJobs(
-      setting.world,
+      setting.sim,
       (sink, data) => this.#write(sink, data),
       (argv, group) => this.#runBeside(argv, group),
     );
@@ -107,15 +107,15 @@ export class ShellSession {
     this.#shared = {
       host: {
         now: setting.now,
-        epochMillis: () => setting.world().options.epochMillis,
-        profile: () => newestRelease(setting.world().core),
+        epochMillis: () => setting.sim().options.epochMillis,
+        profile: () => newestRelease(setting.sim().core),
         columns,
         programs: setting.programs,
         run: (command, group) => this.#runProcess(command, group),
-        file: (request) => dates.over(request, sessionFile(setting.world(), request)),
+        file: (request) => dates.over(request, sessionFile(setting.sim(), request)),
         sleep: (micros) => this.#sleep(micros),
         play: (words, streams) => this.#play(words, streams),
-        members: () => memberProcesses(setting.world().core),
+        members: () => memberProcesses(setting.sim().core),
         serve: (command, group) => this.#servers.run(command, group),
       },
       scheduler: this.#scheduler,
@@ -185,7 +185,7 @@ export class ShellSession {
   }
 
   /** Answers one of {@link ShellSession.waits}. */
-  answer(ticket: number, answer: Plain): void {
+  answer(ticket: number, answer: Serializable): void {
     this.#scheduler.answer(ticket, answer);
     this.#scheduler.run();
   }
@@ -248,17 +248,16 @@ export class ShellSession {
   }
 
   *#sleep(micros: number): Task<void, JobWait> {
-    yield { type: 'host', wait: { type: 'time', at: simTime(this.#setting.world().now + micros) } };
+    yield { type: 'host', wait: { type: 'time', at: simTime(this.#setting.sim().now + micros) } };
   }
 
   #play(words: Parameters<NonNullable<Shared<JobWait>['host']['play']>>[0], streams: Streams): Task<number, JobWait> {
     const say = (stderr: boolean, text: string): Task<void, JobWait> =>
       this.#write(stderr ? streams.stderr : streams.stdout, bytesOfText(text));
-    const file = (request: PlainFileRequest): Task<FileAnswer, JobWait> =>
-      sessionFile(this.#setting.world(), absolute(request, this.folder));
+    const file = (request: PlainFileRequest): Task<FileAnswer, JobWait> => sessionFile(this.#setting.sim(), absolute(request, this.folder));
     const read = (path: string): Task<FileAnswer, JobWait> => file({ type: 'read', path });
-    const { world, violations, isFromDisks, possible } = this.#setting;
-    return playLine(words, { world, say, read, file, violations, isFromDisks, possible });
+    const { sim, violations, isFromDisks, possible } = this.#setting;
+    return playLine(words, { sim, say, read, file, violations, isFromDisks, possible });
   }
 
   #write(sink: Sink, data: Bytes): Task<void, JobWait> {
@@ -274,9 +273,9 @@ export class ShellSession {
   }
 
   *#runProcess(command: ExternalCommand, group: TaskGroup): Task<number, JobWait> {
-    const { world, client } = this.#setting;
+    const { sim, client } = this.#setting;
     const { streams } = command;
-    const argv = endpointFirst(world(), command);
+    const argv = endpointFirst(sim(), command);
     if (typeof argv === 'string') {
       yield* this.#write(streams.stderr, bytesOfText(`${argv}\n`));
       return 1;
@@ -295,15 +294,15 @@ export class ShellSession {
     const env = command.node === undefined ? command.env : withoutEndpoints(command.env);
     // What it does not read is for whoever reads next: `while read k; do etcdctl put $k v; done`.
     const input = streams.typed ? EMPTY_BYTES : streams.stdin.take();
-    const whole = streams.stdin.isAtEnd && (input.length === 0 || readsAtOnce(world().core, { argv, env, columns }));
+    const whole = streams.stdin.isAtEnd && (input.length === 0 || readsAtOnce(sim().core, { argv, env, columns }));
     const stdin = whole ? textOfBytes(input) : undefined;
-    const started = world().submit({ type: 'start', process, client: name ?? client, argv, env, stdin, columns });
+    const started = sim().submit({ type: 'start', process, client: name ?? client, argv, env, stdin, columns });
     if (started.type === 'error') {
       this.#attached.delete(process);
       yield* this.#write(stderr, bytesOfText(`${started.message}\n`));
       return NOT_STARTED;
     }
-    group.processes.set(process, (signal) => void world().submit({ type: 'signal', process, signal }));
+    group.processes.set(process, (signal) => void sim().submit({ type: 'signal', process, signal }));
     if (!whole) streams.stdin.unread(input);
     const feeder = whole ? undefined : this.#scheduler.spawn(this.#feed(process, streams), group);
     try {
@@ -318,22 +317,22 @@ export class ShellSession {
 
   /** Passes on what a process says until it ends. */
   *#follow(process: string, streams: Streams): Task<number, JobWait> {
-    const { world } = this.#setting;
+    const { sim } = this.#setting;
     const attached = this.#attached.get(process);
     let hasSaid = false;
     /** It would die of its next word: one that goes on for ever is not waited for. */
     const isUnheard = (): boolean => hasSaid && streams.stdout.type === 'pipe' && streams.stdout.pipe.isBroken;
-    const isReady = (): boolean => (attached?.chunks.length ?? 0) > 0 || isUnheard() || world().core.exits.has(process);
+    const isReady = (): boolean => (attached?.chunks.length ?? 0) > 0 || isUnheard() || sim().core.exits.has(process);
     for (;;) {
       if (!isReady()) yield { type: 'host', wait: { type: 'process', process, isReady } };
-      if (isUnheard() && !world().core.exits.has(process)) {
-        world().submit({ type: 'signal', process, signal: 'KILL' });
+      if (isUnheard() && !sim().core.exits.has(process)) {
+        sim().submit({ type: 'signal', process, signal: 'KILL' });
         throw new Interrupted(BROKEN_PIPE);
       }
       for (let chunk = attached?.chunks.shift(); chunk !== undefined; chunk = attached?.chunks.shift())
         yield* this.#passOn(process, chunk.stderr ? streams.stderr : streams.stdout, chunk.data);
       hasSaid = true;
-      const end = world().core.exits.get(process);
+      const end = sim().core.exits.get(process);
       if (end !== undefined && (attached?.chunks.length ?? 0) === 0) return end.code;
     }
   }
@@ -343,7 +342,7 @@ export class ShellSession {
     try {
       yield* this.#write(sink, data);
     } catch (error) {
-      if (error instanceof Interrupted) this.#setting.world().submit({ type: 'signal', process, signal: 'KILL' });
+      if (error instanceof Interrupted) this.#setting.sim().submit({ type: 'signal', process, signal: 'KILL' });
       throw error;
     }
   }
@@ -353,15 +352,15 @@ export class ShellSession {
    * for whoever reads next.
    */
   *#feed(process: string, { stdin: pipe, typed }: Streams): Task<number, JobWait> {
-    const { world } = this.#setting;
-    const isReady = (): boolean => world().core.exits.has(process) || readsInput(world().core, process);
+    const { sim } = this.#setting;
+    const isReady = (): boolean => sim().core.exits.has(process) || readsInput(sim().core, process);
     for (;;) {
       if (!pipe.isReadable) yield { type: 'readable', pipe };
       if (!isReady()) yield { type: 'host', wait: { type: 'process', process, isReady } };
-      if (world().core.exits.has(process)) return 0;
+      if (sim().core.exits.has(process)) return 0;
       const data = typed ? pipe.takeLine() : pipe.take();
       const end = pipe.isAtEnd;
-      const result = world().submit({ type: 'stdin', process, data: textOfBytes(data), end });
+      const result = sim().submit({ type: 'stdin', process, data: textOfBytes(data), end });
       if (result.type === 'error' || end) return 0;
       yield { type: 'host', wait: { type: 'applied' } };
     }

@@ -1,13 +1,13 @@
 /** What `play status` prints: one line a member, the time, and one line for each fault in force. */
 
-import { faultsInForce } from '#sim/faults/in-force.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import { leaderSlot } from '#sim/state/names.ts';
-import type { World } from '#sim/world/world.ts';
+import { activeFaults } from '#sim/faults/in-force.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { leaderSimMember } from '#sim/state/names.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** A table with a header, columns aligned, newline at the end. */
-export function statusText(world: World): string {
-  const { slots } = world.core;
+export function statusText(sim: Simulator): string {
+  const { slots } = sim.core;
   const nameOf = (id: bigint): string => (id === 0n ? '-' : (slots.find((s) => s.status?.id === id)?.name ?? id.toString(16)));
   const rows = [['MEMBER', 'STATE', 'TERM', 'VOTE', 'LEAD', 'LAST', 'COMMIT', 'APPLIED'], ...slots.map((slot) => rowOf(slot, nameOf))];
   const widths = rows[0]?.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0))) ?? [];
@@ -17,15 +17,15 @@ export function statusText(world: World): string {
       .join('  ')
       .trimEnd(),
   );
-  const leader = leaderSlot(world.core)?.name ?? 'none';
-  const faults = faultsInForce(world.core).map(({ who, what }) => `fault ${who} ${what}\n`);
-  const retries = [...world.core.clients.values()].flatMap(({ name, retry }) =>
+  const leader = leaderSimMember(sim.core)?.name ?? 'none';
+  const faults = activeFaults(sim.core).map(({ who, what }) => `fault ${who} ${what}\n`);
+  const retries = [...sim.core.clients.values()].flatMap(({ name, retry }) =>
     retry === 'none' ? [] : [`client ${name} retry ${retry}\n`],
   );
-  return `${table.join('\n')}\ntime ${(world.now / 1000).toFixed(3)} ms, leader ${leader}\n${faults.join('')}${retries.join('')}`;
+  return `${table.join('\n')}\ntime ${(sim.now / 1000).toFixed(3)} ms, leader ${leader}\n${faults.join('')}${retries.join('')}`;
 }
 
-function rowOf(slot: Slot, nameOf: (id: bigint) => string): readonly string[] {
+function rowOf(slot: SimMember, nameOf: (id: bigint) => string): readonly string[] {
   const { status } = slot;
   if (status === undefined) return [slot.name, slot.life, '-', '-', '-', '-', '-', '-'];
   const state = slot.life === 'up' ? status.role : slot.life;

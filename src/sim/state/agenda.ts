@@ -5,7 +5,7 @@
  */
 
 import { assert } from '#base/assert.ts';
-import type { Decision } from '#base/decision.ts';
+import type { ManualAction } from '#base/decision.ts';
 import type { EventId, NodeId } from '#base/brand.ts';
 import { Heap } from '#base/heap.ts';
 import type { InboxItem, Reply } from '#etcd/server/contract/step.ts';
@@ -24,7 +24,7 @@ export interface Loss {
 }
 
 /** Something between two actors. Times in µs; `arrivesAt` is when it arrives, or would if it were not lost. */
-export interface Flight {
+export interface InFlightMessage {
   readonly from: number;
   readonly to: number;
   /** Raft message type, or what of a call it is: open, message, window, half-close, cancel, reply, end. */
@@ -43,13 +43,13 @@ export type CallItem = Without<
   'cause'
 >;
 
-export type AgendaItem =
+export type SimEvent =
   /** `decision`: what a person has its receiver do with it. */
-  | { readonly type: 'peer'; readonly flight: Flight; readonly message: Uint8Array; readonly decision?: Decision }
-  | { readonly type: 'call'; readonly flight: Flight; readonly item: CallItem }
-  | { readonly type: 'reply'; readonly flight: Flight; readonly reply: Reply }
+  | { readonly type: 'peer'; readonly flight: InFlightMessage; readonly message: Uint8Array; readonly decision?: ManualAction }
+  | { readonly type: 'call'; readonly flight: InFlightMessage; readonly item: CallItem }
+  | { readonly type: 'reply'; readonly flight: InFlightMessage; readonly reply: Reply }
   /** Only to be seen: a segment of a call that the network swallows; what it carried waits for the link. */
-  | { readonly type: 'swallowed'; readonly flight: Flight }
+  | { readonly type: 'swallowed'; readonly flight: InFlightMessage }
   | {
       readonly type: 'call-failed';
       readonly client: number;
@@ -81,18 +81,18 @@ export type AgendaItem =
       readonly cause: EventId;
     };
 
-export interface AgendaEntry {
+export interface ScheduledEvent {
   readonly at: number;
   readonly seq: number;
-  readonly item: AgendaItem;
+  readonly item: SimEvent;
 }
 
 /** Entries of an agenda at most. */
 const ENTRIES_MAX = 1_000_000;
 
-/** The queue of {@link AgendaEntry}s. Mutable; owned by the world. */
-export class Agenda {
-  readonly #heap = new Heap<AgendaEntry>((a, b) => a.at < b.at || (a.at === b.at && a.seq < b.seq));
+/** The queue of {@link ScheduledEvent}s. Mutable; owned by the world. */
+export class EventQueue {
+  readonly #heap = new Heap<ScheduledEvent>((a, b) => a.at < b.at || (a.at === b.at && a.seq < b.seq));
   #next = 1;
 
   get size(): number {
@@ -105,13 +105,13 @@ export class Agenda {
   }
 
   /** Beyond {@link ENTRIES_MAX} the run stops with a failed assertion: some client asks without end. */
-  add(at: number, item: AgendaItem): void {
+  add(at: number, item: SimEvent): void {
     assert(this.#heap.size < ENTRIES_MAX, () => `the agenda holds at most ${ENTRIES_MAX} entries`);
     this.#heap.push({ at, seq: this.#next++, item });
   }
 
   /** Takes the next entry if its time has come. */
-  take(now: number): AgendaItem | undefined {
+  take(now: number): SimEvent | undefined {
     const top = this.#heap.peek();
     if (top === undefined || top.at > now) return undefined;
     this.#heap.pop();
@@ -119,7 +119,7 @@ export class Agenda {
   }
 
   /** Entries in no order. */
-  entries(): readonly AgendaEntry[] {
+  entries(): readonly ScheduledEvent[] {
     return this.#heap.items();
   }
 
@@ -127,7 +127,7 @@ export class Agenda {
    * Looks at every entry in order and keeps, changes or removes it; a changed one keeps its sequence number.
    * @param change gives the entry's new time and item, or undefined to remove it; the same object to keep it
    */
-  rewrite(change: (entry: AgendaEntry) => Omit<AgendaEntry, 'seq'> | undefined): void {
+  rewrite(change: (entry: ScheduledEvent) => Omit<ScheduledEvent, 'seq'> | undefined): void {
     const sorted = this.sorted();
     this.#heap.filter(() => false);
     for (const entry of sorted) {
@@ -137,15 +137,15 @@ export class Agenda {
   }
 
   /** Entries in the order in which they come up. */
-  sorted(): AgendaEntry[] {
+  sorted(): ScheduledEvent[] {
     return [...this.#heap.items()].sort((a, b) => a.at - b.at || a.seq - b.seq);
   }
 
-  save(): { readonly next: number; readonly entries: readonly AgendaEntry[] } {
+  save(): { readonly next: number; readonly entries: readonly ScheduledEvent[] } {
     return { next: this.#next, entries: this.sorted() };
   }
 
-  restore(saved: { readonly next: number; readonly entries: readonly AgendaEntry[] }): void {
+  restore(saved: { readonly next: number; readonly entries: readonly ScheduledEvent[] }): void {
     this.#heap.filter(() => false);
     for (const entry of saved.entries) this.#heap.push(entry);
     this.#next = saved.next;

@@ -7,9 +7,9 @@ import type { RetryPolicy } from '#terminal/world-command.ts';
 import type { MemberClock } from '#sim/state/slot.ts';
 import type { Connection, ProgramEffect, ProgramEvent } from '#terminal/program.ts';
 import type { EventId } from '#base/brand.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
-import type { AgendaItem, CallItem } from '#sim/state/agenda.ts';
+import type { SimEvent, CallItem } from '#sim/state/agenda.ts';
 
 /** A call that is not over. `opening` until it reached the member. */
 export interface Call {
@@ -77,7 +77,7 @@ export interface Process {
   readonly children: Map<number, Child>;
   /** Children so far. */
   spawned: number;
-  state: Plain;
+  state: Serializable;
   /** Generation of each armed timer: an entry of the agenda with another one is stale. */
   readonly timers: Map<number, number>;
   nextGeneration: number;
@@ -119,7 +119,7 @@ export interface ClientActor {
    * What came while it was frozen: a timer each, the answers to its open calls, and what the windows of its streams let
    * through.
    */
-  backlog: AgendaItem[];
+  backlog: SimEvent[];
   /** Events between processes of this instant, in order; empty between instants. */
   readonly between: { readonly process: string; readonly event: ProgramEvent; readonly cause: EventId }[];
   readonly events: TraceWriter;

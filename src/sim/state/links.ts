@@ -8,7 +8,7 @@
 import type { LatencyRange, LinkSettings } from '#terminal/world-command.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
-import type { AgendaItem } from '#sim/state/agenda.ts';
+import type { SimEvent } from '#sim/state/agenda.ts';
 
 /** Actors from here on are clients; members are numbered from 1. */
 export const FIRST_CLIENT = 1000;
@@ -38,7 +38,7 @@ export interface Link {
   /** The same for the stream of snapshots. */
   lastSnapshotArrival: number;
   /** Segments of calls that wait for the link to be mended, as TCP keeps them. See {@link HELD_MAX}. */
-  held: AgendaItem[];
+  held: SimEvent[];
   readonly random: Prng;
 }
 

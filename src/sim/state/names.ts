@@ -5,10 +5,10 @@
 
 import type { NodeRef } from '#terminal/world-command.ts';
 import type { ClientActor } from '#sim/state/client.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import { findClient, type WorldCore } from '#sim/state/world-core.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { findClient, type SimState } from '#sim/state/world-core.ts';
 
-export type Target = { readonly type: 'member'; readonly slot: Slot } | { readonly type: 'client'; readonly client: ClientActor };
+export type Target = { readonly type: 'member'; readonly slot: SimMember } | { readonly type: 'client'; readonly client: ClientActor };
 
 /**
  * `explicit`: named one by one, so that one to which the command cannot be done is an error rather than passed over.
@@ -18,8 +18,8 @@ export type TargetsResult =
   | { readonly type: 'error'; readonly message: string };
 
 /** The running member that leads in the highest term. */
-export function leaderSlot(core: WorldCore): Slot | undefined {
-  let best: Slot | undefined;
+export function leaderSimMember(core: SimState): SimMember | undefined {
+  let best: SimMember | undefined;
   for (const slot of core.slots) {
     if (slot.life !== 'up' || slot.status?.role !== 'leader') continue;
     if (best?.status === undefined || slot.status.term > best.status.term) best = slot;
@@ -28,12 +28,12 @@ export function leaderSlot(core: WorldCore): Slot | undefined {
 }
 
 /** Names that exist, for messages. */
-export function knownNames(core: WorldCore): string {
+export function knownNames(core: SimState): string {
   return [...core.slots.map((s) => s.name), ...[...core.clients.values()].map((c) => c.name)].join(', ');
 }
 
 /** Resolves references in order, each target once. */
-export function resolveTargets(core: WorldCore, refs: readonly NodeRef[]): TargetsResult {
+export function resolveTargets(core: SimState, refs: readonly NodeRef[]): TargetsResult {
   const targets: { readonly target: Target; readonly explicit: boolean }[] = [];
   const seen = new Set<unknown>();
   for (const ref of refs) {
@@ -49,8 +49,8 @@ export function resolveTargets(core: WorldCore, refs: readonly NodeRef[]): Targe
   return { type: 'ok', targets };
 }
 
-function resolveRef(core: WorldCore, ref: NodeRef): TargetsResult {
-  const members = (slots: readonly Slot[], explicit: boolean): TargetsResult => ({
+function resolveRef(core: SimState, ref: NodeRef): TargetsResult {
+  const members = (slots: readonly SimMember[], explicit: boolean): TargetsResult => ({
     type: 'ok',
     targets: slots.map((slot) => ({ target: { type: 'member', slot }, explicit })),
   });
@@ -58,7 +58,7 @@ function resolveRef(core: WorldCore, ref: NodeRef): TargetsResult {
   if (named !== undefined) return members([named], true);
   if (ref === 'all') return members(core.slots, false);
   if (ref === 'leader' || ref === 'followers') {
-    const leader = leaderSlot(core);
+    const leader = leaderSimMember(core);
     if (leader === undefined) return { type: 'error', message: 'there is no leader now' };
     return ref === 'leader'
       ? members([leader], true)

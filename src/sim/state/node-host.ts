@@ -4,9 +4,9 @@
  * know whether they came at once or later. One contract suite (hosts/contract.ts) holds for both.
  */
 
-import type { Inspection, MemberConfig, StartInfo, StepInput, StepOutput } from '#etcd/server/contract/step.ts';
+import type { InspectQuery, MemberConfig, StartInfo, StepInput, StepOutput } from '#etcd/server/contract/step.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
 
 /**
@@ -14,11 +14,14 @@ import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
  * stays. `power-loss`: of what was not flushed only the first `keepBytes` bytes stay (a torn tail). `wipe`: all files
  * are gone.
  */
-export type DiskFate = { readonly type: 'keep' } | { readonly type: 'power-loss'; readonly keepBytes: number } | { readonly type: 'wipe' };
+export type DiskOnExit =
+  | { readonly type: 'keep' }
+  | { readonly type: 'power-loss'; readonly keepBytes: number }
+  | { readonly type: 'wipe' };
 
 /** One thing to do with a member. `kill` holds for a member that does not run too (its disk may be wiped). */
 export type MemberOp =
-  | { readonly type: 'kill'; readonly disk: DiskFate }
+  | { readonly type: 'kill'; readonly disk: DiskOnExit }
   /** A data directory becomes just these files, durably; the member must not run. */
   | { readonly type: 'files'; readonly folder: string; readonly files: readonly { readonly name: string; readonly bytes: Bytes }[] }
   /** Its disk fails or heals, or is damaged; the member may run. */
@@ -65,7 +68,7 @@ export interface SyncNodeHost {
   start(actor: number, config: MemberConfig, info: StartInfo): StepOutput;
   step(actor: number, input: StepInput): StepOutput;
   /** Ends the member, if it runs, between two steps. */
-  kill(actor: number, disk: DiskFate): void;
+  kill(actor: number, disk: DiskOnExit): void;
   /** Makes a data directory hold just these files. The member must not run. */
   putFiles(actor: number, folder: string, files: readonly { readonly name: string; readonly bytes: Bytes }[]): void;
   /** Changes what is wrong with the member's disk. */
@@ -74,7 +77,7 @@ export interface SyncNodeHost {
    * Answers a question without changing anything; undefined if the member does not run, unless its database is asked
    * for and known.
    */
-  inspect(actor: number, question: Inspection): Plain;
+  inspect(actor: number, question: InspectQuery): Serializable;
   /** The member as it is, to be restored in this or another host. */
   checkpoint(actor: number): MemberCheckpoint;
   /** Puts a member and its disk where a checkpoint was; without `state` only the disk. */
@@ -84,10 +87,10 @@ export interface SyncNodeHost {
 }
 
 /** Members that answer later. Every call settles; one that rejects says that the engine is broken. */
-export interface NodeHost {
+export interface MemberHost {
   /** The work of one instant for one member, in one message. */
   perform(work: MemberWork): Promise<MemberResult>;
-  inspect(actor: number, question: Inspection): Promise<Plain>;
+  inspect(actor: number, question: InspectQuery): Promise<Serializable>;
   checkpoint(actor: number): Promise<MemberCheckpoint>;
   restore(checkpoint: MemberCheckpoint, how: RestoreInfo): Promise<void>;
   dispose(): Promise<void>;

@@ -1,17 +1,17 @@
 /** Which releases of etcd a cluster's members run: all one, but while it is upgraded or taken back. */
 
-import { PROFILES, type Profile } from '#base/profile.ts';
+import { PROFILES, type EtcdVersion } from '#base/profile.ts';
 import type { RunOptions } from '#sim/run/options.ts';
-import type { Slot } from '#sim/state/slot.ts';
+import type { SimMember } from '#sim/state/slot.ts';
 
 interface Members {
   readonly options: RunOptions;
-  readonly slots: readonly Slot[];
+  readonly slots: readonly SimMember[];
 }
 
 /** Oldest first. */
-export const releasesOf = ({ options, slots }: Members): readonly Profile[] =>
+export const releasesOf = ({ options, slots }: Members): readonly EtcdVersion[] =>
   slots.length === 0 ? [options.profile] : PROFILES.filter((profile) => slots.some(({ config }) => config.profile === profile));
 
 /** What the programs of the machine and new members are of. */
-export const newestRelease = (members: Members): Profile => releasesOf(members).at(-1) ?? members.options.profile;
+export const newestRelease = (members: Members): EtcdVersion => releasesOf(members).at(-1) ?? members.options.profile;

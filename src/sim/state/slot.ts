@@ -9,10 +9,10 @@ import { HOME, resolvePath } from '#terminal/file-request.ts';
 import type { LatencyRange } from '#terminal/world-command.ts';
 import { simTime, type SimTime } from '#base/brand.ts';
 import { equalBytes, type Bytes } from '#base/bytes.ts';
-import { encodePlain, type Plain } from '#base/plain.ts';
+import { encodePlain, type Serializable } from '#base/plain.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
-import type { AgendaItem } from '#sim/state/agenda.ts';
-import type { DiskFate, MemberOp } from '#sim/state/node-host.ts';
+import type { SimEvent } from '#sim/state/agenda.ts';
+import type { DiskOnExit, MemberOp } from '#sim/state/node-host.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 
 /**
@@ -36,7 +36,7 @@ export interface MemberClock {
 }
 
 /** What is wrong with a member's disk besides its latency. */
-export interface SlotDisk {
+export interface SimMemberDisk {
   readonly full: boolean;
   readonly failFsync: boolean;
   /** Bytes of unflushed writes that the next loss of power leaves; undefined leaves that to chance. */
@@ -45,7 +45,7 @@ export interface SlotDisk {
   readonly isCorrupt: boolean;
 }
 
-export const SOUND_DISK: SlotDisk = { full: false, failFsync: false, tear: undefined, isCorrupt: false };
+export const SOUND_DISK: SimMemberDisk = { full: false, failFsync: false, tear: undefined, isCorrupt: false };
 
 /**
  * What a frozen member keeps for its thaw; beyond it messages are dropped and senders told, as by a full stream buffer
@@ -59,7 +59,7 @@ export interface StoredDatabase extends Pick<StartInfo, 'database' | 'migratedTo
   readonly versionAt?: number;
 }
 
-export interface Slot {
+export interface SimMember {
   readonly actor: number;
   readonly name: string;
   /** What its process was started with last, or will be. */
@@ -82,10 +82,10 @@ export interface Slot {
   /** What kind of end that was. */
   ended: Exclude<Halt['type'], 'terminated'> | undefined;
   /** Its process ended by itself and its host has not been told yet what becomes of the disk. */
-  fate: DiskFate | undefined;
+  fate: DiskOnExit | undefined;
   /** Where its process is to die. */
   armed: { readonly point: CrashPoint; readonly powerLoss: boolean } | undefined;
-  disk: SlotDisk;
+  disk: SimMemberDisk;
   incarnation: number;
   /** Number of its next trace event. */
   nextEvent: number;
@@ -106,7 +106,7 @@ export interface Slot {
   /** Stream `disk/<name>`. */
   readonly random: Prng;
   /** What came while it was frozen, in order. */
-  backlog: AgendaItem[];
+  backlog: SimEvent[];
   /** Work of the instant that is being collected. */
   ops: MemberOp[];
   inbox: InboxItem[];
@@ -116,7 +116,7 @@ export interface Slot {
  * A slot whose fields lie in one order in memory, created or restored: compiled code that meets another order is thrown
  * away.
  */
-const slotFrom = (from: Slot): Slot => ({
+const slotFrom = (from: SimMember): SimMember => ({
   actor: from.actor,
   name: from.name,
   config: from.config,
@@ -147,7 +147,7 @@ const slotFrom = (from: Slot): Slot => ({
   inbox: from.inbox,
 });
 
-export function createSlot(actor: number, config: MemberConfig, seed: number, options: RunOptions): Slot {
+export function createSimMember(actor: number, config: MemberConfig, seed: number, options: RunOptions): SimMember {
   return slotFrom({
     actor,
     name: config.name,
@@ -179,13 +179,13 @@ export function createSlot(actor: number, config: MemberConfig, seed: number, op
 }
 
 /** What its disk and its later processes draw comes from another seed. */
-export function reseedSlot(slot: Slot, seed: number): void {
+export function reseedSimMember(slot: SimMember, seed: number): void {
   slot.random.load(createPrng(seed, `disk/${slot.name}`).save());
   slot.config = { ...slot.config, seed };
 }
 
 /** The data directory that its process was started on last, or will be. */
-export function directoryOf({ config }: Slot): string {
+export function directoryOf({ config }: SimMember): string {
   let known = DIRECTORIES.get(config);
   if (known === undefined) DIRECTORIES.set(config, (known = resolvePath(config.dataDir, HOME)));
   return known;
@@ -195,25 +195,25 @@ export function directoryOf({ config }: Slot): string {
 const DIRECTORIES = new WeakMap<MemberConfig, string>();
 
 /** Whether a member was begun there. */
-export const isBegun = (slot: Slot): boolean => slot.begun.includes(directoryOf(slot));
+export const isBegun = (slot: SimMember): boolean => slot.begun.includes(directoryOf(slot));
 
 /** Started again, it reads its disk and goes on: that is there and sound, and it was not removed. */
-export const canComeBack = (slot: Slot): boolean =>
+export const canComeBack = (slot: SimMember): boolean =>
   isBegun(slot) && !slot.disk.isCorrupt && !slot.disk.full && !slot.disk.failFsync && slot.ended !== 'removed';
 
 /** Its process has begun or taken up its data directory. */
-export function noteBegun(slot: Slot): void {
+export function noteBegun(slot: SimMember): void {
   if (!isBegun(slot)) slot.begun.push(directoryOf(slot));
 }
 
-export const databaseIn = (slot: Slot, directory = directoryOf(slot)): StoredDatabase => slot.databases?.[directory] ?? {};
+export const databaseIn = (slot: SimMember, directory = directoryOf(slot)): StoredDatabase => slot.databases?.[directory] ?? {};
 
-export function setDatabase(slot: Slot, stored: StoredDatabase, directory = directoryOf(slot)): void {
+export function setDatabase(slot: SimMember, stored: StoredDatabase, directory = directoryOf(slot)): void {
   slot.databases = { ...slot.databases, [directory]: stored };
 }
 
 /** Its process tells of its database. While it applies its log again, it knows less than the one before it. */
-export function noteDatabase(slot: Slot, database: DatabaseFacts): void {
+export function noteDatabase(slot: SimMember, database: DatabaseFacts): void {
   const { database: before, versionAt = 0 } = databaseIn(slot);
   if (database.applied >= (before?.applied ?? 0))
     setDatabase(slot, { database, versionAt: database.version === before?.version ? versionAt : database.applied });
@@ -226,7 +226,8 @@ export function memberTime(slot: { readonly clock: MemberClock }, at: number): S
 }
 
 /** For a step of the member; nothing for a clock that tells the right time. */
-export const wallOffset = ({ clock: { offset } }: Slot): { readonly wallOffset?: number } => (offset === 0 ? {} : { wallOffset: offset });
+export const wallOffset = ({ clock: { offset } }: SimMember): { readonly wallOffset?: number } =>
+  offset === 0 ? {} : { wallOffset: offset };
 
 /** The first world time (µs, not rounded to the grid) at which the member's clock shows `time`. */
 export function worldTime(slot: { readonly clock: MemberClock }, time: number): number {
@@ -234,12 +235,12 @@ export function worldTime(slot: { readonly clock: MemberClock }, time: number): 
   return rate === 1 ? since + (time - base) : since + Math.ceil((time - base) / rate);
 }
 
-const plainConfig = (config: MemberConfig): Bytes => encodePlain(config as unknown as Plain); // plain data; interfaces have no index signature
+const plainConfig = (config: MemberConfig): Bytes => encodePlain(config as unknown as Serializable); // plain data; interfaces have no index signature
 
-export type SlotState = Omit<Slot, 'random' | 'ops' | 'inbox'> & { readonly random: readonly [number, number, number, number] };
+export type SimMemberState = Omit<SimMember, 'random' | 'ops' | 'inbox'> & { readonly random: readonly [number, number, number, number] };
 
 /** Between instants a slot has no work. */
-export function saveSlot(slot: Slot): SlotState {
+export function saveSimMember(slot: SimMember): SimMemberState {
   const { random, ops: _ops, inbox: _inbox, ...rest } = slot;
   return {
     ...rest,
@@ -253,7 +254,7 @@ export function saveSlot(slot: Slot): SlotState {
 }
 
 /** @param fresh the slot as the run begins with it: the same configuration is the same object, of the same shape */
-export function restoreSlot(state: SlotState, fresh: Slot | undefined): Slot {
+export function restoreSimMember(state: SimMemberState, fresh: SimMember | undefined): SimMember {
   const isSame = fresh !== undefined && equalBytes(plainConfig(fresh.config), plainConfig(state.config));
   return slotFrom({
     ...state,

@@ -1,20 +1,20 @@
 /**
  * The state of a world: one mutable value that its parts (transport, delivery, processes, commands) work on. Only
- * `World` makes one.
+ * `Simulator` makes one.
  */
 
 import type { CallEvent, ProgramRegistry } from '#terminal/program.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
-import { present } from '#base/assert.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
+import { assertDefined } from '#base/assert.ts';
 import { simTime, type NodeId, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
-import { Agenda } from '#sim/state/agenda.ts';
+import { EventQueue } from '#sim/state/agenda.ts';
 import { createClient, type ClientActor } from '#sim/state/client.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import { Files } from '#sim/state/files.ts';
 import { FIRST_CLIENT, Links, isClient } from '#sim/state/links.ts';
-import { createSlot, type Slot } from '#sim/state/slot.ts';
+import { createSimMember, type SimMember } from '#sim/state/slot.ts';
 import { memberConfigs, type RunOptions } from '#sim/run/options.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import { TraceLog } from '#sim/state/trace-log.ts';
@@ -35,7 +35,7 @@ export type ClientCallEvent =
   | CallEvent;
 
 /** Hears what processes say and what could not be done; never changes the world. */
-export interface WorldListener {
+export interface SimListener {
   output?(process: string, stderr: boolean, data: Bytes): void;
   /** What a member wrote into the trace in an instant that is being completed. The bytes are not written again. */
   member?(actor: number, trace: Bytes): void;
@@ -43,7 +43,7 @@ export interface WorldListener {
   /** Something happened on a client's call; `number` is the client's own of the call. */
   call?(client: ClientActor, number: number, event: ClientCallEvent, at: SimTime): void;
   /** A command was accepted. */
-  submitted?(command: WorldCommand): void;
+  submitted?(command: SimCommand): void;
   /** A recorded command did not fit the world when its time came (a made-up link): it was left out. */
   refused?(at: SimTime, message: string): void;
   /**
@@ -65,15 +65,15 @@ export interface ProcessEnd {
   readonly doubt: boolean;
 }
 
-export interface WorldCore {
+export interface SimState {
   readonly seed: number;
   readonly options: RunOptions;
   readonly programs: ProgramRegistry;
-  readonly agenda: Agenda;
+  readonly agenda: EventQueue;
   readonly links: Links;
-  readonly slots: Slot[];
+  readonly slots: SimMember[];
   readonly clients: Map<number, ClientActor>;
-  readonly slotById: Map<NodeId, Slot>;
+  readonly slotById: Map<NodeId, SimMember>;
   /** Numbers of members by the endpoints that clients named, 0 for none; at most {@link ROUTES_MAX} are remembered. */
   readonly routes: Map<string, number>;
   /** How often a member was started. */
@@ -86,17 +86,17 @@ export interface WorldCore {
   events: TraceWriter;
   /** µs. */
   now: number;
-  listener: WorldListener;
+  listener: SimListener;
 }
 
-export function createCore(seed: number, options: RunOptions, programs: ProgramRegistry): WorldCore {
-  const slots = memberConfigs(seed, options).map((config, i) => createSlot(i + 1, config, seed, options));
+export function createCore(seed: number, options: RunOptions, programs: ProgramRegistry): SimState {
+  const slots = memberConfigs(seed, options).map((config, i) => createSimMember(i + 1, config, seed, options));
   const clients = new Map<number, ClientActor>();
-  const core: WorldCore = {
+  const core: SimState = {
     seed,
     options,
     programs,
-    agenda: new Agenda(),
+    agenda: new EventQueue(),
     links: new Links(seed, (actor) => actorName(core, actor)),
     slots,
     clients,
@@ -113,32 +113,32 @@ export function createCore(seed: number, options: RunOptions, programs: ProgramR
   return core;
 }
 
-export const nowOf = (core: WorldCore): SimTime => simTime(core.now);
+export const nowOf = (core: SimState): SimTime => simTime(core.now);
 
-export function slotOf(core: WorldCore, actor: number): Slot {
-  return present(core.slots[actor - 1], () => `member ${actor}`);
+export function simMemberOf(core: SimState, actor: number): SimMember {
+  return assertDefined(core.slots[actor - 1], () => `member ${actor}`);
 }
 
 /** Gives a world one more machine. In a partition it stands on the first side. */
-export function addSlot(core: WorldCore, slot: Slot): void {
+export function addSimMember(core: SimState, slot: SimMember): void {
   core.slots.push(slot);
   const [first, ...others] = core.links.sides;
   if (first !== undefined) core.links.sides = [[...first, slot.actor], ...others];
 }
 
 /** Whether a member has a process. */
-export const isRunning = (slot: Slot): boolean => slot.life === 'up' || slot.life === 'frozen';
+export const isRunning = (slot: SimMember): boolean => slot.life === 'up' || slot.life === 'frozen';
 
-export function clientOf(core: WorldCore, actor: number): ClientActor {
-  return present(core.clients.get(actor), () => `client ${actor}`);
+export function clientOf(core: SimState, actor: number): ClientActor {
+  return assertDefined(core.clients.get(actor), () => `client ${actor}`);
 }
 
-export function actorName(core: WorldCore, actor: number): string {
-  return isClient(actor) ? clientOf(core, actor).name : slotOf(core, actor).name;
+export function actorName(core: SimState, actor: number): string {
+  return isClient(actor) ? clientOf(core, actor).name : simMemberOf(core, actor).name;
 }
 
 /** Number of the member that listens at an endpoint, 0 if nobody does. */
-export function routeTo(core: WorldCore, endpoint: string): number {
+export function routeTo(core: SimState, endpoint: string): number {
   const known = core.routes.get(endpoint);
   if (known !== undefined) return known;
   const member = memberAt(core.slots, endpoint);
@@ -147,7 +147,7 @@ export function routeTo(core: WorldCore, endpoint: string): number {
 }
 
 /** The client of a name, made when it is named first. */
-export function clientNamed(core: WorldCore, name: string): ClientActor {
+export function clientNamed(core: SimState, name: string): ClientActor {
   const known = findClient(core, name);
   if (known !== undefined) return known;
   const client = createClient(FIRST_CLIENT + core.clients.size, name);
@@ -155,18 +155,18 @@ export function clientNamed(core: WorldCore, name: string): ClientActor {
   return client;
 }
 
-export function findClient(core: WorldCore, name: string): ClientActor | undefined {
+export function findClient(core: SimState, name: string): ClientActor | undefined {
   for (const client of core.clients.values()) if (client.name === name) return client;
   return undefined;
 }
 
 /** The client that a running process belongs to. */
-export function clientOfProcess(core: WorldCore, process: string): ClientActor | undefined {
+export function clientOfProcess(core: SimState, process: string): ClientActor | undefined {
   for (const client of core.clients.values()) if (client.processes.has(process)) return client;
   return undefined;
 }
 
-export function rememberExit(core: WorldCore, process: string, end: ProcessEnd): void {
+export function rememberExit(core: SimState, process: string, end: ProcessEnd): void {
   core.exits.set(process, end);
   if (core.exits.size <= EXITS_MAX) return;
   for (const oldest of core.exits.keys()) {
@@ -176,7 +176,7 @@ export function rememberExit(core: WorldCore, process: string, end: ProcessEnd):
 }
 
 /** Hands the world's and the clients' events of this moment to the trace, in the order of their actors. */
-export function flushEvents(core: WorldCore): void {
+export function flushEvents(core: SimState): void {
   const at = nowOf(core);
   if (core.events.hasEvents) core.trace.append(core.events.take(), at);
   for (const { events } of core.clients.values()) if (events.hasEvents) core.trace.append(events.take(), at);

@@ -4,11 +4,11 @@ import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 
 export interface PlayedLines {
-  readonly world: World;
+  readonly sim: Simulator;
   readonly printed: string;
   /** The line that failed and why. */
   readonly failure: string | undefined;
@@ -37,13 +37,13 @@ export function playLines(...lines: readonly string[]): PlayedLines {
     },
     createEtcdHost(),
   );
-  const { failure, world } = end;
+  const { failure, sim } = end;
   return {
-    world,
+    sim,
     printed,
     failure: failure === undefined ? undefined : `${failure.line}: ${failure.text}: ${failure.message}\n${printed}`,
     events,
     blocks,
-    hash: world.traceHash().hash,
+    hash: sim.traceHash().hash,
   };
 }

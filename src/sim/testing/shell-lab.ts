@@ -4,13 +4,13 @@ import type { Program } from '#terminal/program.ts';
 import { concatBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
 import { driveSession } from '#sim/shell/drive.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { playInstant } from '#sim/hosts/player.ts';
+import { runNextStep } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
 import { supplyFor } from '#sim/scenario/driver.ts';
 import { ShellSession, type Run } from '#sim/shell/session.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 export interface Printed {
   readonly stdout: string;
@@ -21,15 +21,15 @@ export interface Printed {
 }
 
 /** Mutable; one for each test. */
-export class ShellLab {
+export class ShellFixture {
   readonly #host = createEtcdHost();
-  readonly world: World;
+  readonly sim: Simulator;
   readonly session: ShellSession;
   #process = 0;
 
   constructor(options: Partial<RunOptions> = {}, more: Readonly<Record<string, Program>> = {}, columns = 0) {
     const programs = { ...PROGRAMS, ...more };
-    this.world = World.begin({
+    this.sim = Simulator.begin({
       spec: newRunSpec(1, { ...defaultRunOptions(), nodes: 1, ...options }),
       programs,
       listener: {
@@ -38,8 +38,8 @@ export class ShellLab {
       },
     });
     this.session = new ShellSession({
-      world: () => this.world,
-      now: () => this.world.now,
+      sim: () => this.sim,
+      now: () => this.sim.now,
       client: 'you',
       nextProcess: () => `main/${++this.#process}`,
       columns,
@@ -47,7 +47,7 @@ export class ShellLab {
       interactive: columns > 0,
       programs: Object.keys(programs),
     });
-    playInstant(this.world, this.#host);
+    runNextStep(this.sim, this.#host);
     this.line('play until leader');
   }
 
@@ -105,7 +105,7 @@ export class ShellLab {
   }
 
   #drive(isDone: () => boolean): void {
-    const place = { world: () => this.world, now: () => this.world.now };
+    const place = { sim: () => this.sim, now: () => this.sim.now };
     const steps = driveSession(this.session, place, isDone, () => {
       throw new Error('no new run here');
     });

@@ -16,7 +16,7 @@ import type {
 } from '#etcd/server/contract/step.ts';
 import { NO_NODE, nodeId, simTime, type SimTime } from '#base/brand.ts';
 import { fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
-import { decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
 import type { MemberKind, MemberMachine } from '#sim/hosts/in-process-host.ts';
 
@@ -145,7 +145,7 @@ export class ToyMember implements MemberMachine {
     };
   }
 
-  inspect(): Plain {
+  inspect(): Serializable {
     return { count: this.#state.count, heard: this.#state.heard };
   }
 

@@ -2,14 +2,14 @@
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import { LOAD_CLIENT, LOAD_PROGRAM, loadArgv, type LoadSettings } from '#terminal/load-settings.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import type { Process } from '#sim/state/client.ts';
 import type { LoadState } from '#sim/traffic/load-program.ts';
-import { findClient, type WorldCore } from '#sim/state/world-core.ts';
-import type { World } from '#sim/world/world.ts';
+import { findClient, type SimState } from '#sim/state/world-core.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** The load's processes, in the order of their start. */
-export function loadProcesses(core: WorldCore): readonly Process[] {
+export function loadProcesses(core: SimState): readonly Process[] {
   const client = findClient(core, LOAD_CLIENT);
   return client === undefined ? [] : [...client.processes.values()].filter((process) => process.argv[0] === LOAD_PROGRAM);
 }
@@ -18,19 +18,19 @@ export function loadProcesses(core: WorldCore): readonly Process[] {
 export const loadStateOf = (process: Process): LoadState => process.state as unknown as LoadState; // the program's own state
 
 /** The commands in order. @param load undefined: the load is to stop */
-export function loadCommands(world: World, load: LoadSettings | undefined): readonly WorldCommand[] {
-  const running = loadProcesses(world.core);
+export function loadCommands(sim: Simulator, load: LoadSettings | undefined): readonly SimCommand[] {
+  const running = loadProcesses(sim.core);
   if (load === undefined)
     return running.filter((process) => loadStateOf(process).sending).map(({ name }) => ({ type: 'signal', process: name, signal: 'INT' }));
-  const all = world.core.slots.flatMap((slot) => {
+  const all = sim.core.slots.flatMap((slot) => {
     const url = slot.config.clientUrls[0];
     return url === undefined || (load.through !== undefined && slot.name !== load.through) ? [] : [endpointOf(url)];
   });
-  const starts = world.spec().commands.filter(({ command }) => command.type === 'start' && command.client === LOAD_CLIENT);
-  const round = 1 + world.discardedStarts(LOAD_PROGRAM) + starts.length;
+  const starts = sim.spec().commands.filter(({ command }) => command.type === 'start' && command.client === LOAD_CLIENT);
+  const round = 1 + sim.discardedStarts(LOAD_PROGRAM) + starts.length;
   return [
-    ...running.map(({ name }): WorldCommand => ({ type: 'signal', process: name, signal: 'KILL' })),
-    ...Array.from({ length: load.clients }, (_, i): WorldCommand => {
+    ...running.map(({ name }): SimCommand => ({ type: 'signal', process: name, signal: 'KILL' })),
+    ...Array.from({ length: load.clients }, (_, i): SimCommand => {
       const first = i % Math.max(1, all.length);
       return {
         type: 'start',
@@ -46,7 +46,7 @@ export function loadCommands(world: World, load: LoadSettings | undefined): read
 }
 
 /** Requests a second that the load sends now, 0 if it does not. */
-export function loadRate(core: WorldCore): number {
+export function loadRate(core: SimState): number {
   return loadProcesses(core).reduce((sum, process) => {
     const { sending, settings } = loadStateOf(process);
     return sum + (sending ? 1_000_000 / settings.intervalMicros : 0);

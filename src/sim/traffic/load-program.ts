@@ -22,7 +22,7 @@ import type { CallEvent, Program, ProgramEffect, ProgramStart, ProgramStep } fro
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import { asPlain } from '#base/plain.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
-import { ended, freshStats, rolled, underWay, type LoadStats, type Outcome } from '#sim/traffic/load-stats.ts';
+import { ended, freshStats, rolled, underWay, type LoadStats, type LoadRequestStatus } from '#sim/traffic/load-stats.ts';
 
 interface Settings {
   readonly endpoints: readonly string[];
@@ -175,7 +175,7 @@ function send(state: LoadState, now: number): ProgramStep {
 }
 
 /** A request is over. @param isMoving the next one goes to the next endpoint */
-function finish(state: LoadState, call: UnderWay, outcome: Outcome, now: number, isMoving: boolean): ProgramStep {
+function finish(state: LoadState, call: UnderWay, outcome: LoadRequestStatus, now: number, isMoving: boolean): ProgramStep {
   const effects: ProgramEffect[] = [{ type: 'cancel-timer', timer: TIMEOUTS_FROM + call.call }];
   if (call.kind === 'watch' && outcome === 'ok') effects.push({ type: 'cancel', call: call.call });
   return {
@@ -190,7 +190,7 @@ function finish(state: LoadState, call: UnderWay, outcome: Outcome, now: number,
 }
 
 /** Whether a failed request may have taken effect all the same: a write that was sent and whose answer is lost. */
-const doubted = (kind: LoadKind): Outcome => (WRITES.has(kind) ? 'unknown' : 'failed');
+const doubted = (kind: LoadKind): LoadRequestStatus => (WRITES.has(kind) ? 'unknown' : 'failed');
 const UNAVAILABLE = 14;
 
 function onCall(state: LoadState, call: UnderWay, event: CallEvent, now: number): ProgramStep {

@@ -9,7 +9,7 @@ export const BUCKET_MICROS = 500_000;
 /** Stretches kept: a minute. */
 const BUCKETS_MAX = 120;
 
-export type Outcome = 'ok' | 'failed' | 'unknown';
+export type LoadRequestStatus = 'ok' | 'failed' | 'unknown';
 
 /** Counts of latencies by {@link latencySlot}. */
 export type Latencies = Readonly<Record<string, number>>;
@@ -56,14 +56,14 @@ export function rolled(stats: LoadStats, now: number): LoadStats {
 
 const counted = (latencies: Latencies, slot: number): Latencies => ({ ...latencies, [slot]: (latencies[slot] ?? 0) + 1 });
 
-const withOutcome = (bucket: LoadBucket, outcome: Outcome, slot: number | undefined): LoadBucket => ({
+const withOutcome = (bucket: LoadBucket, outcome: LoadRequestStatus, slot: number | undefined): LoadBucket => ({
   ...bucket,
   [outcome]: bucket[outcome] + 1,
   latencies: slot === undefined ? bucket.latencies : counted(bucket.latencies, slot),
 });
 
 /** A request has ended. Only answered ones say how long an answer takes. */
-export function ended(stats: LoadStats, kind: string, outcome: Outcome, micros: number, now: number): LoadStats {
+export function ended(stats: LoadStats, kind: string, outcome: LoadRequestStatus, micros: number, now: number): LoadStats {
   const at = rolled(stats, now);
   const slot = outcome === 'ok' ? latencySlot(micros) : undefined;
   const before = at.kinds[kind] ?? { ok: 0, failed: 0, unknown: 0 };

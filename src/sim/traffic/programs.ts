@@ -3,7 +3,7 @@
 import type { ProgramRegistry } from '#terminal/program.ts';
 import { PROGRAMS as CONTROL_PROGRAMS } from '#terminal/programs.ts';
 import { LOAD_PROGRAM } from '#terminal/load-settings.ts';
-import { OUTSIDE_PROGRAM, outsideProgram } from '#sim/outside/program.ts';
+import { EXTERNAL_PROGRAM, externalProgram } from '#sim/outside/program.ts';
 import { loadProgram } from '#sim/traffic/load-program.ts';
 import { trafficProgram } from '#sim/traffic/traffic-program.ts';
 import { v2TrafficProgram } from '#sim/traffic/v2-traffic-program.ts';
@@ -11,7 +11,7 @@ import { watcherProgram } from '#sim/traffic/watcher-program.ts';
 import { writerProgram } from '#sim/traffic/writer-program.ts';
 
 /** With the load generator's client, and what stands for clients outside. */
-export const PROGRAMS: ProgramRegistry = { ...CONTROL_PROGRAMS, [LOAD_PROGRAM]: loadProgram, [OUTSIDE_PROGRAM]: outsideProgram };
+export const PROGRAMS: ProgramRegistry = { ...CONTROL_PROGRAMS, [LOAD_PROGRAM]: loadProgram, [EXTERNAL_PROGRAM]: externalProgram };
 
 /** With the load of chaos and benchmarks, which no terminal offers. */
 export const LOAD_PROGRAMS: ProgramRegistry = {

@@ -1,7 +1,7 @@
 /** World commands: whether one can be done to the world as it is, and doing it. */
 
 import { changeDisk } from '#sim/faults/disks.ts';
-import type { NodeRef, WorldCommand } from '#terminal/world-command.ts';
+import type { NodeRef, SimCommand } from '#terminal/world-command.ts';
 import { CRASH_POINT_NAMES, isCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { assert, unreachable } from '#base/assert.ts';
 import type { EventId } from '#base/brand.ts';
@@ -20,7 +20,7 @@ import {
 import { healAll, healNetwork } from '#sim/faults/heal.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { changeClock } from '#sim/faults/clocks.ts';
-import type { Slot } from '#sim/state/slot.ts';
+import type { SimMember } from '#sim/state/slot.ts';
 import { settingText } from '#sim/run/setting-text.ts';
 import { signalGroup } from '#sim/clients/child-process.ts';
 import { killClient, killProcess, startProcess, stepProcess } from '#sim/clients/process.ts';
@@ -37,23 +37,23 @@ import {
   findClient,
   isRunning as isSlotRunning,
   nowOf,
-  type WorldCore,
+  type SimState,
 } from '#sim/state/world-core.ts';
 
 /** Says why a command cannot be done now, or undefined. Changes nothing. */
-export function checkCommand(core: WorldCore, command: WorldCommand): string | undefined {
+export function checkCommand(core: SimState, command: SimCommand): string | undefined {
   const plan = planCommand(core, command);
   return plan.type === 'error' ? plan.message : undefined;
 }
 
 /** Does a command that {@link checkCommand} has nothing against. `cause` is its trace event. */
-export function applyCommand(core: WorldCore, command: WorldCommand, cause: EventId): void {
+export function applyCommand(core: SimState, command: SimCommand, cause: EventId): void {
   const plan = planCommand(core, command);
   assert(plan.type === 'ok', () => `command ${command.type} was checked`);
   if (plan.type === 'ok') plan.value(cause);
 }
 
-function planCommand(core: WorldCore, command: WorldCommand): Plan {
+function planCommand(core: SimState, command: SimCommand): Plan {
   switch (command.type) {
     case 'kill':
       return planKill(core, command);
@@ -174,7 +174,7 @@ const targetName = (t: Target): string => (t.type === 'client' ? t.client.name :
 
 /** Roles such as `all` pass over targets to which it cannot be done; a name must fit. */
 function planEach(
-  core: WorldCore,
+  core: SimState,
   refs: readonly NodeRef[],
   what: string,
   fits: (target: Target) => boolean,
@@ -192,10 +192,10 @@ function planEach(
   });
 }
 
-const ownerOf = (t: Target): Slot | ClientActor => (t.type === 'client' ? t.client : t.slot);
+const ownerOf = (t: Target): SimMember | ClientActor => (t.type === 'client' ? t.client : t.slot);
 
 /** Now, or at a named point. */
-function planKill(core: WorldCore, command: Extract<WorldCommand, { readonly type: 'kill' }>): Plan {
+function planKill(core: SimState, command: Extract<SimCommand, { readonly type: 'kill' }>): Plan {
   const { nodes, powerLoss, at, term } = command;
   if (at === undefined)
     return planEach(core, nodes, 'kill', isRunning, 'is not running', (target, cause) => {
@@ -214,10 +214,10 @@ function planKill(core: WorldCore, command: Extract<WorldCommand, { readonly typ
 }
 
 /** A leader has no election timer. */
-function planTimers(core: WorldCore, { nodes, mode }: Extract<WorldCommand, { readonly type: 'timers' }>): Plan {
+function planTimers(core: SimState, { nodes, mode }: Extract<SimCommand, { readonly type: 'timers' }>): Plan {
   const resolved = resolveTargets(core, nodes);
   if (resolved.type === 'error') return resolved;
-  const slots: Slot[] = [];
+  const slots: SimMember[] = [];
   for (const { target, explicit } of resolved.targets) {
     if (target.type === 'client') return problem(`${target.client.name} is a client: it has no election timer`);
     if (target.slot.life === 'up' && target.slot.status?.role !== 'leader') slots.push(target.slot);
@@ -228,7 +228,7 @@ function planTimers(core: WorldCore, { nodes, mode }: Extract<WorldCommand, { re
   return ok((cause) => setTimers(core, slots, mode, cause));
 }
 
-function planClient(core: WorldCore, { client: name, retry }: Extract<WorldCommand, { readonly type: 'client' }>): Plan {
+function planClient(core: SimState, { client: name, retry }: Extract<SimCommand, { readonly type: 'client' }>): Plan {
   const refusal = refuseClient(core, name);
   if (refusal !== undefined) return problem(refusal);
   return ok((cause) => {
@@ -239,7 +239,7 @@ function planClient(core: WorldCore, { client: name, retry }: Extract<WorldComma
 }
 
 /** Why there cannot be a client of that name. */
-function refuseClient(core: WorldCore, name: string): string | undefined {
+function refuseClient(core: SimState, name: string): string | undefined {
   if (core.slots.some((s) => s.name === name)) return `${name} is a member, not a client`;
   return findClient(core, name) === undefined && core.clients.size >= CLIENTS_MAX ? `there are ${CLIENTS_MAX} clients already` : undefined;
 }
@@ -247,7 +247,7 @@ function refuseClient(core: WorldCore, name: string): string | undefined {
 type MemberTarget = Extract<Target, { readonly type: 'member' }>;
 
 function planMembers(
-  core: WorldCore,
+  core: SimState,
   refs: readonly NodeRef[],
   what: string,
   refuse: (slot: MemberTarget['slot']) => string | undefined,
@@ -268,7 +268,7 @@ function planMembers(
   });
 }
 
-function planProcess(core: WorldCore, command: Extract<WorldCommand, { readonly type: 'start' | 'stdin' | 'signal' }>): Plan {
+function planProcess(core: SimState, command: Extract<SimCommand, { readonly type: 'start' | 'stdin' | 'signal' }>): Plan {
   const owner = clientOfProcess(core, command.process);
   if (command.type === 'start') {
     const [program = ''] = command.argv;

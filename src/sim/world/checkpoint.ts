@@ -6,10 +6,10 @@
 import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import type { MemberCheckpoint, RestoreInfo, SyncNodeHost } from '#sim/state/node-host.ts';
-import { World, type WorldSetup } from '#sim/world/world.ts';
+import { Simulator, type SimSetup } from '#sim/world/world.ts';
 
 export interface Checkpoint {
-  /** `World.save()`. */
+  /** `Simulator.save()`. */
   readonly world: Bytes;
   /** All members, by number. */
   readonly members: readonly MemberCheckpoint[];
@@ -54,22 +54,22 @@ export function writeBlocks(w: Writer, blocks: readonly Bytes[]): void {
 export const readBlocks = (r: Reader): readonly Bytes[] => Array.from({ length: r.varint() }, () => r.copy());
 
 /** Between two instants. */
-export function takeCheckpoint(world: World, host: SyncNodeHost): Checkpoint {
-  return { world: world.save(), members: world.core.slots.map((slot) => host.checkpoint(slot.actor)) };
+export function takeCheckpoint(sim: Simulator, host: SyncNodeHost): Checkpoint {
+  return { world: sim.save(), members: sim.core.slots.map((slot) => host.checkpoint(slot.actor)) };
 }
 
 /** What a host needs to put a member back; undefined for one that never started. */
-export function restoreInfo(world: World, actor: number): RestoreInfo | undefined {
-  const slot = world.core.slots[actor - 1];
+export function restoreInfo(sim: Simulator, actor: number): RestoreInfo | undefined {
+  const slot = sim.core.slots[actor - 1];
   return slot?.info === undefined ? undefined : { config: slot.config, info: slot.info };
 }
 
 /** Continues from a checkpoint with the members in `host`. @throws DecodeError */
-export function restoreCheckpoint(setup: WorldSetup, checkpoint: Checkpoint, host: SyncNodeHost): World {
-  const world = World.restore(setup, checkpoint.world);
+export function restoreCheckpoint(setup: SimSetup, checkpoint: Checkpoint, host: SyncNodeHost): Simulator {
+  const sim = Simulator.restore(setup, checkpoint.world);
   for (const member of checkpoint.members) {
-    const how = restoreInfo(world, member.actor);
+    const how = restoreInfo(sim, member.actor);
     if (how !== undefined) host.restore(member, how);
   }
-  return world;
+  return sim;
 }

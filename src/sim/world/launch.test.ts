@@ -1,32 +1,32 @@
 import { describe, expect, it } from 'vitest';
 
 import type { LaunchFlags } from '#terminal/launch.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 import { eventActor, simTime } from '#base/brand.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { decodeRunSpec, encodeRunSpec, newRunSpec } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 
 /** A run that is played step by step. */
 class Run {
   readonly host = createEtcdHost();
-  readonly world: World;
+  readonly sim: Simulator;
   /** Lines of the members' logs, in order. */
   readonly logs: { readonly actor: number; readonly text: string }[] = [];
 
   constructor(nodes = 3) {
     const sink = { block: (bytes: Uint8Array): void => this.#read(bytes) };
-    this.world = World.begin({ spec: newRunSpec(3, { ...defaultRunOptions(), nodes }), programs: PROGRAMS, sink });
+    this.sim = Simulator.begin({ spec: newRunSpec(3, { ...defaultRunOptions(), nodes }), programs: PROGRAMS, sink });
     this.play(3000);
   }
 
   play(ms: number): void {
-    playUntil(this.world, this.host, simTime(this.world.now + 1000 * ms));
+    advanceTo(this.sim, this.host, simTime(this.sim.now + 1000 * ms));
   }
 
   #read(bytes: Uint8Array): void {
@@ -34,15 +34,15 @@ class Run {
   }
 
   /** What becomes of a command: nothing to say, or why it cannot be done. */
-  submit(command: WorldCommand): string | undefined {
-    const result = this.world.submit(command);
+  submit(command: SimCommand): string | undefined {
+    const result = this.sim.submit(command);
     if (result.type === 'error') return result.message;
     this.play(1);
     return undefined;
   }
 
   slot(name: string) {
-    const slot = this.world.core.slots.find((s) => s.name === name);
+    const slot = this.sim.core.slots.find((s) => s.name === name);
     if (slot === undefined) throw new Error(`no ${name}`);
     return slot;
   }
@@ -53,7 +53,7 @@ const urls = (n: number): Pick<LaunchFlags, 'peerUrls' | 'clientUrls'> => ({
   clientUrls: [`http://127.0.0.1:${2279 + 100 * n}`],
 });
 const trio = [1, 2, 3].map((n) => ({ name: `etcd-${n}`, peerUrls: urls(n).peerUrls ?? [] }));
-const launch = (flags: LaunchFlags): WorldCommand => ({ type: 'launch', flags });
+const launch = (flags: LaunchFlags): SimCommand => ({ type: 'launch', flags });
 
 describe('starting a member by flags', () => {
   it('gives a new name a machine of its own, which goes on like any other', () => {
@@ -81,7 +81,7 @@ describe('starting a member by flags', () => {
     run.submit({ type: 'kill', nodes: ['default'], powerLoss: false });
     expect(run.submit(launch({ ...again, name: 'renamed', dataDir: 'b' }))).toBeUndefined();
     run.play(3000);
-    expect(run.world.core.slots).toHaveLength(1);
+    expect(run.sim.core.slots).toHaveLength(1);
     expect(run.slot('default').status?.id).toBe(second?.id);
     run.submit({ type: 'kill', nodes: ['default'], powerLoss: false });
     expect(run.submit(launch(again))).toBeUndefined();
@@ -133,13 +133,13 @@ describe('starting a member by flags', () => {
     };
     run.submit(launch(flags));
     run.play(1234);
-    const spec = run.world.spec();
+    const spec = run.sim.spec();
     expect(decodeRunSpec(encodeRunSpec(spec))).toEqual({ type: 'ok', spec });
     const host = createEtcdHost();
-    const again = restoreCheckpoint({ spec, programs: PROGRAMS }, takeCheckpoint(run.world, run.host), host);
+    const again = restoreCheckpoint({ spec, programs: PROGRAMS }, takeCheckpoint(run.sim, run.host), host);
     run.play(2000);
-    playUntil(again, host, run.world.now);
-    expect(again.traceHash()).toEqual(run.world.traceHash());
+    advanceTo(again, host, run.sim.now);
+    expect(again.traceHash()).toEqual(run.sim.traceHash());
     expect(again.core.slots[3]?.config.settings).toEqual({ autoCompaction: { mode: 'revision', retentionRevisions: 5 } });
   });
 });
@@ -244,7 +244,7 @@ describe('play start', () => {
   });
 });
 
-const etcdctl = (process: string, ...words: readonly string[]): WorldCommand => ({
+const etcdctl = (process: string, ...words: readonly string[]): SimCommand => ({
   type: 'start',
   process,
   client: process,
@@ -267,7 +267,7 @@ describe('a member of another cluster', () => {
     expect(mismatches).toEqual([{ actor: 4, text: 'request cluster ID mismatch' }]);
     const ignored = run.logs.filter(({ text }) => text === 'request sent was ignored by remote peer due to cluster ID mismatch');
     expect(ignored).toHaveLength(1);
-    expect(run.world.core.slots.slice(0, 3).map((s) => s.cluster?.members.filter((m) => m.name === '').length)).toEqual([1, 1, 1]);
+    expect(run.sim.core.slots.slice(0, 3).map((s) => s.cluster?.members.filter((m) => m.name === '').length)).toEqual([1, 1, 1]);
   });
 });
 

@@ -6,20 +6,20 @@
 
 import { problem, type Plan } from '#sim/state/plan.ts';
 import type { LaunchFlags, LaunchSettings } from '#terminal/launch.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import type { MemberConfig, RemoteMember } from '#etcd/server/contract/step.ts';
 import type { EventId } from '#base/brand.ts';
-import { isFrom, releaseOf, type Profile } from '#base/profile.ts';
+import { isFrom, releaseOf, type EtcdVersion } from '#base/profile.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { refusePort, type PortKind } from '#sim/network/secure.ts';
 import { listensAt } from '#sim/state/endpoint.ts';
 import { settleFate } from '#sim/faults/disks.ts';
 import { startMember } from '#sim/faults/processes.ts';
 import { dataDirectory, filesOf, folderOf, MEMBER_FOLDER } from '#sim/files/member-files.ts';
-import { createSlot, directoryOf, isBegun, setDatabase, type Slot } from '#sim/state/slot.ts';
-import { leaderSlot, resolveTargets } from '#sim/state/names.ts';
+import { createSimMember, directoryOf, isBegun, setDatabase, type SimMember } from '#sim/state/slot.ts';
+import { leaderSimMember, resolveTargets } from '#sim/state/names.ts';
 import { memberConfig, otherPort, placeOf } from '#sim/run/options.ts';
-import { addSlot, findClient, isRunning, type WorldCore } from '#sim/state/world-core.ts';
+import { addSimMember, findClient, isRunning, type SimState } from '#sim/state/world-core.ts';
 import { storageAnswer } from '#sim/files/storage-version.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 
@@ -34,7 +34,7 @@ const DEFAULT_CLIENT_URL = 'http://localhost:2379';
 const ROLES = new Set(['all', 'leader', 'followers']);
 
 /** Plans a start by etcd's flags. */
-export function planLaunch(core: WorldCore, flags: LaunchFlags): Plan {
+export function planLaunch(core: SimState, flags: LaunchFlags): Plan {
   const config = configOf(core, flags);
   const refusal = refuseSettings(config) ?? refuseName(core, flags.name);
   if (refusal !== undefined) return problem(refusal);
@@ -42,7 +42,7 @@ export function planLaunch(core: WorldCore, flags: LaunchFlags): Plan {
   const slot = core.slots.find((s) => s.directories.includes(directory)) ?? core.slots.find((s) => s.name === flags.name);
   if (slot === undefined) {
     if (core.slots.length >= SLOTS_MAX) return problem(`there are ${SLOTS_MAX} members already`);
-    return refusePorts(core, config, undefined) ?? planNewSlot(core, config);
+    return refusePorts(core, config, undefined) ?? planNewSimMember(core, config);
   }
   if (isRunning(slot)) return problem(`${slot.name} is running on ${slot.config.dataDir}: kill it first`);
   if (!slot.directories.includes(directory) && slot.directories.length >= DIRECTORIES_MAX)
@@ -50,12 +50,12 @@ export function planLaunch(core: WorldCore, flags: LaunchFlags): Plan {
   return refusePorts(core, config, slot) ?? { type: 'ok', value: (cause) => startIn(core, slot, config, cause) };
 }
 
-function planNewSlot(core: WorldCore, config: MemberConfig): Plan {
+function planNewSimMember(core: SimState, config: MemberConfig): Plan {
   return {
     type: 'ok',
     value: (cause) => {
-      const slot = createSlot(core.slots.length + 1, config, core.seed, core.options);
-      addSlot(core, slot);
+      const slot = createSimMember(core.slots.length + 1, config, core.seed, core.options);
+      addSimMember(core, slot);
       // Files of an older run may lie where its disk will be.
       slot.ops.push({ type: 'kill', disk: { type: 'wipe' } });
       startIn(core, slot, config, cause);
@@ -64,7 +64,7 @@ function planNewSlot(core: WorldCore, config: MemberConfig): Plan {
 }
 
 /** Why a member cannot be started again. One that runs is ended only for another release of its program. */
-export function refuseRestart(slot: Slot, etcd: Profile | undefined): string | undefined {
+export function refuseRestart(slot: SimMember, etcd: EtcdVersion | undefined): string | undefined {
   if (etcd === undefined) return isRunning(slot) ? `${slot.name} is running: kill it first` : undefined;
   const { profile } = slot.config;
   if (etcd === profile && isRunning(slot)) return `${slot.name} runs etcd ${releaseOf(etcd).version} already`;
@@ -72,7 +72,7 @@ export function refuseRestart(slot: Slot, etcd: Profile | undefined): string | u
 }
 
 /** Starts a member again as it was started last, or with another release of its program. */
-export function startAgain(core: WorldCore, slot: Slot, cause: EventId, etcd: Profile = slot.config.profile): void {
+export function startAgain(core: SimState, slot: SimMember, cause: EventId, etcd: EtcdVersion = slot.config.profile): void {
   startIn(core, slot, etcd === slot.config.profile ? slot.config : { ...slot.config, profile: etcd }, cause);
 }
 
@@ -80,7 +80,7 @@ export function startAgain(core: WorldCore, slot: Slot, cause: EventId, etcd: Pr
  * Starts a process in a slot, on the folder of its data directory. One that lies among the machine's files moves to the
  * member's disk.
  */
-function startIn(core: WorldCore, slot: Slot, config: MemberConfig, cause: EventId): void {
+function startIn(core: SimState, slot: SimMember, config: MemberConfig, cause: EventId): void {
   const directory = dataDirectory(config.dataDir);
   if (!slot.directories.includes(directory)) slot.directories.push(directory);
   const folder = folderOf(slot, directory);
@@ -102,7 +102,7 @@ function startIn(core: WorldCore, slot: Slot, config: MemberConfig, cause: Event
 }
 
 /** A member's configuration from etcd's flags. */
-function configOf(core: WorldCore, flags: LaunchFlags): MemberConfig {
+function configOf(core: SimState, flags: LaunchFlags): MemberConfig {
   const peerUrls = flags.peerUrls ?? [DEFAULT_PEER_URL];
   const clientUrls = flags.clientUrls ?? [DEFAULT_CLIENT_URL];
   const { name } = flags;
@@ -130,7 +130,7 @@ function configOf(core: WorldCore, flags: LaunchFlags): MemberConfig {
 }
 
 /** Why the process of a command line could not open one of its ports with the certificates that it names. */
-export function portProblem(core: WorldCore, flags: LaunchFlags): { readonly kind: PortKind; readonly message: string } | undefined {
+export function portProblem(core: SimState, flags: LaunchFlags): { readonly kind: PortKind; readonly message: string } | undefined {
   const config = configOf(core, flags);
   for (const kind of ['peer', 'client'] as const) {
     const message = refusePort(core.files, config, kind);
@@ -167,14 +167,14 @@ function refuseSettings({ heartbeatMicros, electionMicros }: MemberConfig): stri
   return undefined;
 }
 
-function refuseName(core: WorldCore, name: string): string | undefined {
+function refuseName(core: SimState, name: string): string | undefined {
   if (ROLES.has(name) || /^\d{1,4}$/.test(name))
     return `${JSON.stringify(name)} cannot be a member's name here: it means members by role or number`;
   return findClient(core, name) === undefined ? undefined : `${name} is a client, not a member`;
 }
 
 /** A port that another process listens on. */
-function refusePorts(core: WorldCore, config: MemberConfig, own: Slot | undefined): Plan | undefined {
+function refusePorts(core: SimState, config: MemberConfig, own: SimMember | undefined): Plan | undefined {
   for (const url of [...config.listenPeerUrls, ...config.listenClientUrls]) {
     const other = core.slots.find((s) => s !== own && isRunning(s) && listensAt(s.config, url.replace(/^https:/, 'http:')));
     if (other !== undefined)
@@ -185,12 +185,12 @@ function refusePorts(core: WorldCore, config: MemberConfig, own: Slot | undefine
   return undefined;
 }
 
-type StartCommand = Extract<WorldCommand, { readonly type: 'start-member' }>;
+type StartCommand = Extract<SimCommand, { readonly type: 'start-member' }>;
 
 /** Plans `play start`. */
-export function planStart(core: WorldCore, { node, changes }: StartCommand): Plan {
+export function planStart(core: SimState, { node, changes }: StartCommand): Plan {
   const { forceNewCluster = false } = changes;
-  const slot = slotNamed(core, node);
+  const slot = simMemberNamed(core, node);
   if (typeof slot === 'string') return problem(slot);
   if (slot !== undefined && isRunning(slot)) return problem(`${slot.name} is running: kill it first`);
   const config = slot !== undefined && hasData(core, slot) ? slot.config : (joiningConfig(core, slot?.name ?? node, slot) ?? slot?.config);
@@ -202,14 +202,14 @@ export function planStart(core: WorldCore, { node, changes }: StartCommand): Pla
   if (slot === undefined && core.slots.length >= SLOTS_MAX) return problem(`there are ${SLOTS_MAX} members already`);
   const busy = refusePorts(core, changed, slot);
   if (busy !== undefined) return busy;
-  return slot === undefined ? planNewSlot(core, changed) : { type: 'ok', value: (cause) => startIn(core, slot, changed, cause) };
+  return slot === undefined ? planNewSimMember(core, changed) : { type: 'ok', value: (cause) => startIn(core, slot, changed, cause) };
 }
 
 /** Its data directory holds a member, or one lies where it looks for it. */
-const hasData = (core: WorldCore, slot: Slot): boolean => isBegun(slot) || filesOf(core.files, directoryOf(slot)) !== undefined;
+const hasData = (core: SimState, slot: SimMember): boolean => isBegun(slot) || filesOf(core.files, directoryOf(slot)) !== undefined;
 
 /** The one member that is meant; undefined if nobody has that name, a text if it cannot be meant. */
-function slotNamed(core: WorldCore, node: string): Slot | string | undefined {
+function simMemberNamed(core: SimState, node: string): SimMember | string | undefined {
   const known = core.slots.find((s) => s.name === node);
   if (known !== undefined) return known;
   if (!ROLES.has(node) && !/^\d{1,4}$/.test(node)) return undefined;
@@ -220,8 +220,8 @@ function slotNamed(core: WorldCore, node: string): Slot | string | undefined {
 }
 
 /** Who speaks for the cluster: the leader, or whoever runs. */
-const speaker = (core: WorldCore): Slot | undefined => {
-  const leader = leaderSlot(core);
+const speaker = (core: SimState): SimMember | undefined => {
+  const leader = leaderSimMember(core);
   return leader?.cluster === undefined ? core.slots.find((s) => s.life === 'up' && s.cluster !== undefined) : leader;
 };
 
@@ -245,7 +245,7 @@ function withCertificates(config: MemberConfig, { settings = {} }: Pick<MemberCo
 }
 
 /** Flags for a member that was added and never started: `--initial-cluster` of all present members, state existing. */
-function joiningConfig(core: WorldCore, name: string, slot: Slot | undefined): MemberConfig | undefined {
+function joiningConfig(core: SimState, name: string, slot: SimMember | undefined): MemberConfig | undefined {
   const other = speaker(core);
   const cluster = other?.cluster;
   const waiting = cluster?.members.filter((m) => m.name === '' && m.peerUrls.length > 0) ?? [];

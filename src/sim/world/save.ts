@@ -4,32 +4,32 @@ import { assert } from '#base/assert.ts';
 import type { NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError } from '#base/codec.ts';
-import { decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
-import type { Agenda } from '#sim/state/agenda.ts';
+import type { EventQueue } from '#sim/state/agenda.ts';
 import { restoreClient, saveClient, type ClientState } from '#sim/state/client.ts';
 import type { FilesState } from '#sim/state/files.ts';
 import type { LinksState } from '#sim/state/links.ts';
-import { restoreSlot, saveSlot, type SlotState } from '#sim/state/slot.ts';
-import { slotOf, type ProcessEnd, type WorldCore } from '#sim/state/world-core.ts';
+import { restoreSimMember, saveSimMember, type SimMemberState } from '#sim/state/slot.ts';
+import { simMemberOf, type ProcessEnd, type SimState } from '#sim/state/world-core.ts';
 
 const FORMAT = 5;
 
 /** Where the command list and the clock of instants stand. */
-export interface WorldPosition {
+export interface SimPosition {
   readonly applied: number;
   readonly playedAt: number;
 }
 
-interface WorldState {
+interface SavedSimState {
   readonly format: number;
-  readonly position: WorldPosition;
+  readonly position: SimPosition;
   readonly now: number;
   readonly nextEvent: number;
-  readonly agenda: ReturnType<Agenda['save']>;
+  readonly agenda: ReturnType<EventQueue['save']>;
   readonly links: LinksState;
   /** The slots, under the name that stored checkpoints have. */
-  readonly seats: readonly SlotState[];
+  readonly seats: readonly SimMemberState[];
   /** Numbers of members by their ids. */
   readonly ids: readonly (readonly [NodeId, number])[];
   readonly starts: number;
@@ -39,20 +39,20 @@ interface WorldState {
   readonly trace: Bytes;
 }
 
-export function saveWorld(core: WorldCore, position: WorldPosition): Bytes {
+export function saveSim(core: SimState, position: SimPosition): Bytes {
   assert(position.playedAt >= 0, 'a world is saved after its first instant');
   assert(
     core.slots.every((s) => s.ops.length === 0 && s.inbox.length === 0),
     'no work is left between instants',
   );
-  const state: WorldState = {
+  const state: SavedSimState = {
     format: FORMAT,
     position: position,
     now: core.now,
     nextEvent: core.events.next,
     agenda: core.agenda.save(),
     links: core.links.save(),
-    seats: core.slots.map(saveSlot),
+    seats: core.slots.map(saveSimMember),
     ids: [...core.slotById].map(([id, slot]) => [id, slot.actor] as const),
     starts: core.starts,
     clients: [...core.clients.values()].map(saveClient),
@@ -60,14 +60,14 @@ export function saveWorld(core: WorldCore, position: WorldPosition): Bytes {
     files: core.files.save(),
     trace: core.trace.save(),
   };
-  return encodePlain(state as unknown as Plain); // all parts are plain data; interfaces have no index signature
+  return encodePlain(state as unknown as Serializable); // all parts are plain data; interfaces have no index signature
 }
 
 /** Fills a fresh core. @throws DecodeError if the bytes are no saved world, or of another cluster */
-export function loadWorld(core: WorldCore, bytes: Bytes): WorldPosition {
-  const plain = decodePlain(bytes) as unknown as Partial<WorldState>; // checked below as far as a damaged file can be told from a whole one
+export function loadSim(core: SimState, bytes: Bytes): SimPosition {
+  const plain = decodePlain(bytes) as unknown as Partial<SavedSimState>; // checked below as far as a damaged file can be told from a whole one
   if (typeof plain !== 'object' || plain.format !== FORMAT) throw new DecodeError('not a saved world of this format');
-  const state = plain as WorldState; // the format was written by saveWorld
+  const state = plain as SavedSimState; // the format was written by saveSim
   if (state.seats.length < core.slots.length)
     throw new DecodeError(`a world of ${state.seats.length} members, expected at least ${core.slots.length}`);
   core.now = state.now;
@@ -78,9 +78,9 @@ export function loadWorld(core: WorldCore, bytes: Bytes): WorldPosition {
   for (const [i, saved] of state.seats.entries()) {
     const name = core.slots[i]?.name ?? saved.name; // members that were launched later come with the state
     if (name !== saved.name) throw new DecodeError(`member ${i + 1} is ${saved.name}, expected ${name}`);
-    core.slots[i] = restoreSlot(saved, core.slots[i]);
+    core.slots[i] = restoreSimMember(saved, core.slots[i]);
   }
-  for (const [id, actor] of state.ids) core.slotById.set(id, slotOf(core, actor));
+  for (const [id, actor] of state.ids) core.slotById.set(id, simMemberOf(core, actor));
   core.starts = state.starts;
   for (const [process, end] of state.exits) core.exits.set(process, end);
   core.files.restore(state.files);

@@ -6,16 +6,16 @@ import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { runScript } from '#sim/world/script.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
-import type { World } from '#sim/world/world.ts';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import type { Simulator } from '#sim/world/world.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
-const replay = (script: string): World => {
-  const { world, failure } = playScenarioSync(
+const replay = (script: string): Simulator => {
+  const { sim, failure } = playScenarioSync(
     { text: script, programs: PROGRAMS, print: () => undefined, output: () => undefined },
     createEtcdHost(),
   );
   if (failure !== undefined) throw new Error(`line ${failure.line}: ${failure.text}: ${failure.message}`);
-  return world;
+  return sim;
 };
 
 /**
@@ -69,31 +69,31 @@ describe('play script', () => {
   it('prints a scenario that gives the same trace, whatever was done', () => {
     fc.assert(
       fc.property(fc.array(action, { minLength: 1, maxLength: 7 }), fc.constantFrom(1, 3), (actions, nodes) => {
-        const lab = new ShellLab({ nodes }, {}, 100);
+        const lab = new ShellFixture({ nodes }, {}, 100);
         for (const a of actions) {
           if (a.type === 'line') lab.lineWithin(a.text, 4000);
           else lab.typed(a.text, a.input, a.end, a.millis);
         }
-        const script = runScript(lab.world);
-        expect(replay(script).traceHash()).toEqual(lab.world.traceHash());
+        const script = runScript(lab.sim);
+        expect(replay(script).traceHash()).toEqual(lab.sim.traceHash());
       }),
       { numRuns: 25 },
     );
   });
 
   it('is what play load reads, and the loaded run has the same commands', () => {
-    const lab = new ShellLab({ nodes: 3, snapshotCount: 10 }, {}, 80);
+    const lab = new ShellFixture({ nodes: 3, snapshotCount: 10 }, {}, 80);
     lab.line('etcdctl put a 1');
     lab.line('play kill leader');
     const script = lab.line('play script').stdout;
     const loaded = loadScenario('run.play', script, PROGRAMS);
-    expect(loaded.type === 'ok' ? loaded.spec : loaded.message).toEqual(lab.world.spec());
+    expect(loaded.type === 'ok' ? loaded.spec : loaded.message).toEqual(lab.sim.spec());
     expect(script).toContain('--snapshot-count=10');
     expect(script).toContain('play exec main/1 --client=you --columns=80 --stdin= -- etcdctl put a 1');
   });
 
   it('leads to members with certificates, a mirror and a cluster that found itself', () => {
-    const lab = new ShellLab({ nodes: 1, enableV2: true });
+    const lab = new ShellFixture({ nodes: 1, enableV2: true });
     lab.pass(1000);
     const at = (port: number, scheme: string): string =>
       `--listen-client-urls ${scheme}://127.0.0.1:${port} --advertise-client-urls ${scheme}://127.0.0.1:${port} ` +
@@ -111,12 +111,12 @@ describe('play script', () => {
     expect(lab.line('etcdctl --endpoints 127.0.0.1:4379 get a; etcdctl --endpoints 127.0.0.1:3379 --cacert ca.pem get a').stdout).toBe(
       'a\n1\na\n1\n',
     );
-    expect(replay(runScript(lab.world)).traceHash()).toEqual(lab.world.traceHash());
+    expect(replay(runScript(lab.sim)).traceHash()).toEqual(lab.sim.traceHash());
   });
 
   it('keeps commands of the same instant together', () => {
-    const world = replay('play new --seed 3\n@2s play freeze 1\n\n# both at once\n@2s play thaw 1\n@2s play kill 2\n@3s play status\n');
-    expect(world.spec().commands.map(({ at }) => at)).toEqual([2_000_000, 2_000_000, 2_000_000]);
+    const sim = replay('play new --seed 3\n@2s play freeze 1\n\n# both at once\n@2s play thaw 1\n@2s play kill 2\n@3s play status\n');
+    expect(sim.spec().commands.map(({ at }) => at)).toEqual([2_000_000, 2_000_000, 2_000_000]);
     const first = replay('play new\n@0s play kill 1\n@1s play status\n');
     expect(first.spec().commands.map(({ at }) => at)).toEqual([0]);
   });

@@ -6,17 +6,17 @@
 import { timeText } from '#terminal/text/time-text.ts';
 import { scriptLine } from '#terminal/world-command-line.ts';
 import { newLine } from '#sim/run/new-line.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** The text of the file. Commands that are still to come in a replay are left out. */
-export function runScript(world: World): string {
-  const { engine, seed, options, commands } = world.spec();
-  const done = commands.filter(({ at }) => at <= world.now);
+export function runScript(sim: Simulator): string {
+  const { engine, seed, options, commands } = sim.spec();
+  const done = commands.filter(({ at }) => at <= sim.now);
   const lines = [
     `# A run of the etcd playground (engine ${engine}). Play it again with: play load FILE`,
     newLine(seed, options),
     ...done.map(({ at, command }) => `@${timeText(at)} ${scriptLine(command)}`),
-    `@${timeText(Math.max(world.played + 1, world.now))} play status`,
+    `@${timeText(Math.max(sim.played + 1, sim.now))} play status`,
   ];
   return `${lines.join('\n')}\n`;
 }

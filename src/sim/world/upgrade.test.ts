@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
 const PORTS = [2379, 2479, 2579];
-const versions = (lab: ShellLab): readonly string[] =>
+const versions = (lab: ShellFixture): readonly string[] =>
   PORTS.map((port) => lab.line(`curl -s http://127.0.0.1:${port}/version`).stdout.replace(/[{}]|"(?:etcdserver|etcdcluster)":|"/g, ''));
 
 const OLD = '3.5.16,3.5.0';
@@ -11,7 +11,7 @@ const NEW = '3.6.14,3.6.0,storage:3.6.0';
 
 /** The states of etcd.io's guides for upgrading to 3.6 and going back. */
 it('a cluster goes from 3.5 to 3.6 and back, member by member, and keeps its data', () => {
-  const lab = new ShellLab({ nodes: 3 });
+  const lab = new ShellFixture({ nodes: 3 });
   lab.pass(1000);
   lab.line('etcdctl put a 1');
   const restart = (member: string, version: string): void => {
@@ -31,7 +31,7 @@ it('a cluster goes from 3.5 to 3.6 and back, member by member, and keeps its dat
   // Without a downgrade the old program finds a cluster that is too new for it.
   restart('etcd-3', '3.5');
   expect(lab.line('play status').stdout).toMatch(/etcd-3 +crashed/);
-  expect(lab.world.core.slots[2]?.crash).toBe('invalid downgrade; server version is lower than determined cluster version');
+  expect(lab.sim.core.slots[2]?.crash).toBe('invalid downgrade; server version is lower than determined cluster version');
   restart('etcd-3', '3.6');
 
   lab.line('etcdctl downgrade enable 3.5');
@@ -54,7 +54,7 @@ it('a cluster goes from 3.5 to 3.6 and back, member by member, and keeps its dat
 });
 
 it('a downgrade that is taken back lets the version rise again', () => {
-  const lab = new ShellLab({ nodes: 3, profile: '3.6' });
+  const lab = new ShellFixture({ nodes: 3, profile: '3.6' });
   lab.pass(1000);
   expect(versions(lab)).toEqual([NEW, NEW, NEW]);
   lab.line('etcdctl downgrade enable 3.5');
@@ -67,7 +67,7 @@ it('a downgrade that is taken back lets the version rise again', () => {
 });
 
 it('a leader that cannot ask every member begins with the lowest version', () => {
-  const lab = new ShellLab({ nodes: 3, profile: '3.6' });
+  const lab = new ShellFixture({ nodes: 3, profile: '3.6' });
   lab.line('play kill all; play wipe all; play restart etcd-1 etcd-2');
   lab.pass(3000);
   expect(versions(lab)[0]).toBe('3.6.14,not_decided,storage:unknown');
@@ -79,11 +79,11 @@ it('a leader that cannot ask every member begins with the lowest version', () =>
 });
 
 it('keys of the v2 API keep a member from going to 3.6', () => {
-  const lab = new ShellLab({ nodes: 1, enableV2: true, snapshotCount: 5 });
+  const lab = new ShellFixture({ nodes: 1, enableV2: true, snapshotCount: 5 });
   lab.line('for i in 1 2 3 4 5 6 7; do curl -s -X PUT http://127.0.0.1:2379/v2/keys/k -d value=$i; done');
   lab.line('play restart default --etcd 3.6');
   lab.pass(2000);
-  const [slot] = lab.world.core.slots;
+  const [slot] = lab.sim.core.slots;
   expect(slot?.crash).toMatch(/^detected disallowed /);
   expect(lab.line(`play restart ${slot?.name ?? ''} --etcd 3.5; sleep 2; curl -s http://127.0.0.1:2379/v2/keys/k`).stdout).toContain(
     '"value":"7"',
@@ -95,5 +95,5 @@ it.each([
   ['3.5', 'play restart etcd-1 --etcd 3.5', 'play: etcd-1 runs etcd 3.5.16 already\n'],
   ['3.5', 'play restart etcd-1 --etcd 4', 'play: --etcd: 3.4.23, 3.5 or 3.6, not "4"\n'],
 ] as const)('%s: %s is refused', (profile, line, said) => {
-  expect(new ShellLab({ nodes: 3, profile }).line(line).all).toBe(said);
+  expect(new ShellFixture({ nodes: 3, profile }).line(line).all).toBe(said);
 });

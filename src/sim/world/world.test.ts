@@ -2,19 +2,19 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { NO_EVENT, simTime } from '#base/brand.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { performWork, type MemberResult } from '#sim/state/node-host.ts';
-import { playInstant, playUntil } from '#sim/hosts/player.ts';
+import { runNextStep, advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import { TOY_KIND } from '#sim/testing/toy-member.ts';
 import { TOY_PROGRAMS } from '#sim/testing/toy-program.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 const ms = (n: number) => simTime(n * 1000);
 
@@ -33,19 +33,19 @@ function toyRun(nodes = 3, seed = 7, commands: RunSpec['commands'] = []) {
       refused: (_at: number, message: string) => refused.push(message),
     },
   };
-  const world = World.begin(setup);
-  const submit = (command: WorldCommand) => {
-    const result = world.submit(command);
-    if (result.type === 'ok') playInstant(world, host);
+  const sim = Simulator.begin(setup);
+  const submit = (command: SimCommand) => {
+    const result = sim.submit(command);
+    if (result.type === 'ok') runNextStep(sim, host);
     return result;
   };
   const start = (process: string, argv: string[], client = 'client') =>
     submit({ type: 'start', process, client, argv, env: {}, stdin: undefined, columns: 0 });
-  return { world, host, events, said, refused, setup, submit, start, until: (t: number) => playUntil(world, host, ms(t)) };
+  return { sim, host, events, said, refused, setup, submit, start, until: (t: number) => advanceTo(sim, host, ms(t)) };
 }
 
 const A = '127.0.0.1:2379';
-const kill = (...nodes: string[]): WorldCommand => ({ type: 'kill', nodes, powerLoss: false });
+const kill = (...nodes: string[]): SimCommand => ({ type: 'kill', nodes, powerLoss: false });
 
 describe('a run is deterministic', () => {
   it('gives the same trace twice and another with another seed', () => {
@@ -53,7 +53,7 @@ describe('a run is deterministic', () => {
       const run = toyRun(3, seed);
       run.start('p', ['ask', A]);
       run.until(2000);
-      return run.world.traceHash().hash;
+      return run.sim.traceHash().hash;
     };
     expect(hash(1)).toBe(hash(1));
     expect(hash(1)).not.toBe(hash(2));
@@ -63,11 +63,11 @@ describe('a run is deterministic', () => {
     const one = toyRun();
     one.until(1500);
     const other = toyRun();
-    while ((other.world.nextInstantAt() ?? Infinity) <= 1_500_000) {
-      const { work } = other.world.collect();
-      other.world.complete(work.toReversed().map((w) => performWork(other.host, w)));
+    while ((other.sim.nextStepAt() ?? Infinity) <= 1_500_000) {
+      const { work } = other.sim.collect();
+      other.sim.complete(work.toReversed().map((w) => performWork(other.host, w)));
     }
-    expect(other.world.traceHash()).toEqual(one.world.traceHash());
+    expect(other.sim.traceHash()).toEqual(one.sim.traceHash());
   });
 
   it('replays from the commands that it recorded', () => {
@@ -78,9 +78,9 @@ describe('a run is deterministic', () => {
     one.until(500);
     one.submit({ type: 'restart', nodes: ['2'] });
     one.until(1000);
-    const replay = toyRun(3, 7, one.world.spec().commands);
+    const replay = toyRun(3, 7, one.sim.spec().commands);
     replay.until(1000);
-    expect(replay.world.traceHash()).toEqual(one.world.traceHash());
+    expect(replay.sim.traceHash()).toEqual(one.sim.traceHash());
     expect(replay.refused).toEqual([]);
   });
 
@@ -101,11 +101,11 @@ describe('a run is deterministic', () => {
         whole.until(1500);
         const first = toyRun(3, seed, commands);
         first.until(at);
-        const bytes = encodeCheckpoint(takeCheckpoint(first.world, first.host));
+        const bytes = encodeCheckpoint(takeCheckpoint(first.sim, first.host));
         const host = new InProcessHost(TOY_KIND);
         const second = restoreCheckpoint(first.setup, decodeCheckpoint(bytes), host);
-        playUntil(second, host, ms(1500));
-        expect(second.traceHash()).toEqual(whole.world.traceHash());
+        advanceTo(second, host, ms(1500));
+        expect(second.traceHash()).toEqual(whole.sim.traceHash());
       }),
       { numRuns: 60 },
     );
@@ -116,7 +116,7 @@ describe('a run is deterministic', () => {
     run.until(500);
     run.submit(kill('etcd-2'));
     run.until(1000);
-    expect(run.world.core.slots.map((s) => s.life)).toEqual(['up', 'dead', 'up']);
+    expect(run.sim.core.slots.map((s) => s.life)).toEqual(['up', 'dead', 'up']);
   });
 });
 
@@ -126,11 +126,11 @@ it('a command given at the time of a recorded one follows it, and what would com
     { at: 900_000, command: kill('etcd-3') },
   ]);
   run.until(499);
-  run.world.advanceTo(ms(500));
+  run.sim.advanceTo(ms(500));
   run.submit({ type: 'restart', nodes: ['etcd-1'] });
   run.until(1000);
-  expect(run.world.core.slots.map((s) => `${s.life} ${s.incarnation}`)).toEqual(['up 2', 'up 1', 'up 1']);
-  expect(run.world.spec().commands.map((c) => c.at)).toEqual([500_000, 500_000]);
+  expect(run.sim.core.slots.map((s) => `${s.life} ${s.incarnation}`)).toEqual(['up 2', 'up 1', 'up 1']);
+  expect(run.sim.spec().commands.map((c) => c.at)).toEqual([500_000, 500_000]);
 });
 
 describe('the network', () => {
@@ -249,7 +249,7 @@ describe('members', () => {
     run.submit({ type: 'restart', nodes: ['default'] });
     run.until(200);
     expect(run.host.disk(1).counts).toEqual([]);
-    expect(run.world.core.slots[0]?.incarnation).toBe(2);
+    expect(run.sim.core.slots[0]?.incarnation).toBe(2);
   });
 
   it('a fast clock makes more ticks', () => {
@@ -264,16 +264,16 @@ describe('members', () => {
   it('stops with a crash when it says so, and can be restarted', () => {
     const run = toyRun();
     run.until(50);
-    const { work } = run.world.collect();
+    const { work } = run.sim.collect();
     const halt = { type: 'assertion', message: 'a rule is broken', event: NO_EVENT } as const;
     const broken = ({ actor, outputs }: MemberResult): MemberResult => ({ actor, outputs: outputs.map((output) => ({ ...output, halt })) });
-    run.world.complete(work.map((w) => performWork(run.host, w)).map((result) => (result.actor === 2 ? broken(result) : result)));
+    run.sim.complete(work.map((w) => performWork(run.host, w)).map((result) => (result.actor === 2 ? broken(result) : result)));
     run.until(250);
-    expect(run.world.core.slots[1]).toMatchObject({ life: 'crashed', crash: 'a rule is broken' });
+    expect(run.sim.core.slots[1]).toMatchObject({ life: 'crashed', crash: 'a rule is broken' });
     expect(run.events.some((e) => e.type === 'member-crashed' && e.member === 2)).toBe(true);
     expect(run.submit({ type: 'restart', nodes: ['etcd-2'] }).type).toBe('ok');
     run.until(400);
-    expect(run.world.core.slots[1]?.life).toBe('up');
+    expect(run.sim.core.slots[1]?.life).toBe('up');
   });
 });
 
@@ -327,7 +327,7 @@ describe('clients', () => {
 });
 
 describe('commands that cannot be done say why', () => {
-  const cases: [WorldCommand, string][] = [
+  const cases: [SimCommand, string][] = [
     [kill('etcd-9'), 'no member "etcd-9": there are etcd-1, etcd-2, etcd-3'],
     [kill('leader'), 'there is no leader now'],
     [{ type: 'restart', nodes: ['etcd-1'] }, 'etcd-1 is running: kill it first'],
@@ -347,9 +347,9 @@ describe('commands that cannot be done say why', () => {
   it.each(cases)('%j', (command, message) => {
     const run = toyRun();
     run.until(10);
-    const before = run.world.traceHash();
+    const before = run.sim.traceHash();
     expect(run.submit(command)).toEqual({ type: 'error', message });
-    expect(run.world.traceHash()).toEqual(before);
+    expect(run.sim.traceHash()).toEqual(before);
   });
 
   it('a recorded one that does not fit is left out and reported', () => {
@@ -362,7 +362,7 @@ describe('commands that cannot be done say why', () => {
 it('faults on one message', () => {
   const run = toyRun();
   run.until(100);
-  const flights = run.world.core.agenda.sorted().flatMap(({ item }) => (item.type === 'peer' ? [item.flight] : []));
+  const flights = run.sim.core.agenda.sorted().flatMap(({ item }) => (item.type === 'peer' ? [item.flight] : []));
   const [a, b, c] = flights;
   if (a === undefined || b === undefined || c === undefined) throw new Error('no messages in flight');
   run.submit({ type: 'message', event: a.sent, action: 'drop', delayMicros: 0 });

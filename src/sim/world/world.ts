@@ -1,9 +1,9 @@
 /**
  * The world: a deterministic discrete-event scheduler over members, clients and the network between them.
  *
- * It never calls a member. Whoever drives it asks {@link World.nextInstantAt}, takes the work of that instant with
- * {@link World.collect}, has a host do it (all members in parallel, if it likes) and returns the results with
- * {@link World.complete}. Results are applied in the order of the members' numbers, whatever order they came in, so the
+ * It never calls a member. Whoever drives it asks {@link Simulator.nextStepAt}, takes the work of that instant with
+ * {@link Simulator.collect}, has a host do it (all members in parallel, if it likes) and returns the results with
+ * {@link Simulator.complete}. Results are applied in the order of the members' numbers, whatever order they came in, so the
  * trace does not depend on the host.
  *
  * Within an instant: commands first, in the order they were given; then what arrives, by sequence; then members whose
@@ -12,29 +12,29 @@
  */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import type { StepOutput } from '#etcd/server/contract/step.ts';
 import { assert } from '#base/assert.ts';
 import { NO_EVENT, NO_NODE, simTime, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { encodePlain, type Plain } from '#base/plain.ts';
+import { encodePlain, type Serializable } from '#base/plain.ts';
 import { applyCommand, checkCommand } from '#sim/world/apply-command.ts';
 import { deliver } from '#sim/clients/delivery.ts';
 import { haltMember, startMember } from '#sim/faults/processes.ts';
 import { canonicalCommand } from '#sim/run/command-schema.ts';
 import { toGrid } from '#sim/state/links.ts';
-import { memberTime, noteBegun, noteDatabase, reseedSlot, worldTime, type Slot } from '#sim/state/slot.ts';
+import { memberTime, noteBegun, noteDatabase, reseedSimMember, worldTime, type SimMember } from '#sim/state/slot.ts';
 import type { MemberResult, MemberWork } from '#sim/state/node-host.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import { COMMANDS_MAX, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
-import { loadWorld, saveWorld } from '#sim/world/save.ts';
+import { loadSim, saveSim } from '#sim/world/save.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import { scheduleSave } from '#sim/faults/disks.ts';
 import { sendPeerMessage, sendReply } from '#sim/network/sending.ts';
-import { createCore, flushEvents, nowOf, type WorldCore, type WorldListener } from '#sim/state/world-core.ts';
+import { createCore, flushEvents, nowOf, type SimState, type SimListener } from '#sim/state/world-core.ts';
 
 /** The work of one moment of virtual time. */
-export interface Instant {
+export interface StepBatch {
   readonly at: SimTime;
   /** By rising member number; members without work are not in it. */
   readonly work: readonly MemberWork[];
@@ -43,17 +43,17 @@ export interface Instant {
 /** A command that was accepted, with the virtual time (µs) at which it is applied, or why it cannot be done. */
 export type SubmitResult = { readonly type: 'ok'; readonly at: SimTime } | { readonly type: 'error'; readonly message: string };
 
-export interface WorldSetup {
+export interface SimSetup {
   readonly spec: RunSpec;
   readonly programs: ProgramRegistry;
   readonly sink?: TraceSink;
-  readonly listener?: WorldListener;
+  readonly listener?: SimListener;
   readonly endless?: Endless;
 }
 
 /**
  * Lets a run outgrow its recording. Beyond {@link COMMANDS_MAX} commands or `recordedBytesMax` bytes of them, applied
- * commands are discarded and the run cannot be replayed ({@link World.isRecorded}).
+ * commands are discarded and the run cannot be replayed ({@link Simulator.isRecorded}).
  */
 export interface Endless {
   readonly recordedBytesMax: number;
@@ -76,14 +76,14 @@ function inOrderOf(work: readonly MemberWork[], results: readonly MemberResult[]
 }
 
 /** Mutable; owned by its driver. See the head of this file. */
-export class World {
+export class Simulator {
   readonly #spec: RunSpec;
-  readonly #core: WorldCore;
+  readonly #core: SimState;
   /** All commands of the run so far and, in a replay, to come. */
   readonly #commands: TimedCommand[];
   /** How many of them have been applied. */
   #applied = 0;
-  /** See {@link World.foresee}. */
+  /** See {@link Simulator.foresee}. */
   #foreseen: readonly TimedCommand[] = [];
   /** The last instant that was played, -1 before the first. */
   #playedAt = -1;
@@ -94,7 +94,7 @@ export class World {
   readonly #discardedStarts = new Map<string, number>();
   #recorded = true;
 
-  private constructor(setup: WorldSetup, core: WorldCore) {
+  private constructor(setup: SimSetup, core: SimState) {
     this.#spec = setup.spec;
     this.#endless = setup.endless;
     this.#core = core;
@@ -107,34 +107,34 @@ export class World {
    * A fresh run: its first instant, at time 0, starts all members. Commands of the spec are played at their times, in
    * their canonical form.
    */
-  static begin(given: WorldSetup): World {
+  static begin(given: SimSetup): Simulator {
     const setup = { ...given, spec: { ...given.spec, commands: given.spec.commands.map(canonicalTimed) } };
     const { engine, seed, options } = setup.spec;
     const core = createCore(seed, options, setup.programs);
-    const world = new World(setup, core);
-    const plain = options as unknown as Plain; // RunOptions is plain data without an index signature
+    const sim = new Simulator(setup, core);
+    const plain = options as unknown as Serializable; // RunOptions is plain data without an index signature
     const started = core.events.emit('run-started', simTime(0), NO_EVENT, { engine, seed, options: encodePlain(plain) });
     for (const slot of core.slots) startMember(core, slot, started);
-    return world;
+    return sim;
   }
 
   /**
-   * Continues where {@link World.save} was called; members are restored by the host from the same checkpoint.
+   * Continues where {@link Simulator.save} was called; members are restored by the host from the same checkpoint.
    * @throws DecodeError if the bytes are no such state
    */
-  static restore(setup: WorldSetup, bytes: Bytes): World {
+  static restore(setup: SimSetup, bytes: Bytes): Simulator {
     const core = createCore(setup.spec.seed, setup.spec.options, setup.programs);
-    const world = new World(setup, core);
-    const { applied, playedAt } = loadWorld(core, bytes);
-    world.#applied = applied;
-    world.#playedAt = playedAt;
-    return world;
+    const sim = new Simulator(setup, core);
+    const { applied, playedAt } = loadSim(core, bytes);
+    sim.#applied = applied;
+    sim.#playedAt = playedAt;
+    return sim;
   }
 
   /** The world's own state, between two instants. The members' states come from the host. */
   save(): Bytes {
     assert(this.#awaiting === undefined, 'a world is saved between instants');
-    return saveWorld(this.#core, { applied: this.#applied, playedAt: this.#playedAt });
+    return saveSim(this.#core, { applied: this.#applied, playedAt: this.#playedAt });
   }
 
   get now(): SimTime {
@@ -160,7 +160,7 @@ export class World {
   }
 
   /** Lets somebody hear from now on too: a world may be played long before clients from outside come to it. */
-  hear(other: Pick<Required<WorldListener>, 'call' | 'exited'>): void {
+  hear(other: Pick<Required<SimListener>, 'call' | 'exited'>): void {
     const { listener } = this.#core;
     this.#core.listener = {
       ...listener,
@@ -175,17 +175,17 @@ export class World {
     };
   }
 
-  /** Whether {@link World.spec} has all commands of the run. */
+  /** Whether {@link Simulator.spec} has all commands of the run. */
   get isRecorded(): boolean {
     return this.#recorded;
   }
 
-  /** How many commands {@link World.spec} has. */
+  /** How many commands {@link Simulator.spec} has. */
   get commandCount(): number {
     return this.#commands.length;
   }
 
-  /** Returns how many starts of a program are missing from {@link World.spec}. */
+  /** Returns how many starts of a program are missing from {@link Simulator.spec}. */
   discardedStarts(program: string): number {
     return this.#discardedStarts.get(program) ?? 0;
   }
@@ -204,7 +204,7 @@ export class World {
   }
 
   /** Read-only use: what the world is made of, for views and predicates. */
-  get core(): Readonly<WorldCore> {
+  get core(): Readonly<SimState> {
     return this.#core;
   }
 
@@ -214,7 +214,7 @@ export class World {
    * begins another branch, and the listener is told. It is recorded and applied in its canonical form; one outside the
    * limits of the schema is refused.
    */
-  submit(given: WorldCommand): SubmitResult {
+  submit(given: SimCommand): SubmitResult {
     assert(this.#awaiting === undefined, 'commands come between instants');
     const canonical = canonicalCommand(given);
     if (canonical.type === 'error') return canonical;
@@ -262,7 +262,7 @@ export class World {
     assert(this.#awaiting === undefined, 'a run takes another course between instants');
     this.#commands.push(...this.#commands.splice(this.#applied).filter(stays));
     this.#core.links.reseed(seed);
-    for (const slot of this.#core.slots) reseedSlot(slot, seed);
+    for (const slot of this.#core.slots) reseedSimMember(slot, seed);
   }
 
   #commandTime(): number {
@@ -270,7 +270,7 @@ export class World {
   }
 
   /** Time (µs) of the next instant; undefined if nothing will ever happen again. */
-  nextInstantAt(): SimTime | undefined {
+  nextStepAt(): SimTime | undefined {
     const core = this.#core;
     let next = Math.min(this.#commands[this.#applied]?.at ?? Infinity, this.#foreseen[0]?.at ?? Infinity);
     next = Math.min(next, core.agenda.nextAt ?? Infinity);
@@ -283,7 +283,7 @@ export class World {
 
   /** Lets virtual time pass up to `at`, without playing anything: no instant may lie before it. */
   advanceTo(at: SimTime): void {
-    const next = this.nextInstantAt();
+    const next = this.nextStepAt();
     assert(
       at >= this.#core.now && (next === undefined || at <= next),
       () => `time goes from ${this.#core.now} to ${at}, the next instant is at ${next ?? 'never'}`,
@@ -292,13 +292,13 @@ export class World {
   }
 
   /**
-   * Plays the world's part of the next instant and says what the members have to do. {@link World.complete} must
+   * Plays the world's part of the next instant and says what the members have to do. {@link Simulator.complete} must
    * follow.
    */
-  collect(): Instant {
+  collect(): StepBatch {
     assert(this.#awaiting === undefined, 'an instant is completed before the next is collected');
     const core = this.#core;
-    const at = this.nextInstantAt();
+    const at = this.nextStepAt();
     assert(at !== undefined, 'there is a next instant');
     core.now = at ?? core.now;
     if (this.#foreseen.length > 0) {
@@ -324,7 +324,7 @@ export class World {
     for (let next = this.#commands[this.#applied]; next !== undefined && next.at <= core.now; next = this.#commands[this.#applied]) {
       this.#applied++;
       const { command } = next;
-      const bytes = encodePlain(command as unknown as Plain); // WorldCommand is plain data without an index signature
+      const bytes = encodePlain(command as unknown as Serializable); // SimCommand is plain data without an index signature
       this.#appliedBytes += bytes.length;
       const event = core.events.emit('command', nowOf(core), NO_EVENT, { command: bytes });
       const refusal = checkCommand(core, command);
@@ -344,7 +344,7 @@ export class World {
     this.#recorded = false;
   }
 
-  #workOf(slot: Slot): MemberWork['ops'] | undefined {
+  #workOf(slot: SimMember): MemberWork['ops'] | undefined {
     const core = this.#core;
     if (slot.life === 'up' && slot.wakeAt !== undefined && slot.wakeAt <= core.now) {
       slot.wakeAt = undefined;
@@ -361,7 +361,7 @@ export class World {
     return ops;
   }
 
-  /** Takes the results of {@link World.collect}'s work, one for each member in it, in any order. */
+  /** Takes the results of {@link Simulator.collect}'s work, one for each member in it, in any order. */
   complete(results: readonly MemberResult[]): void {
     const work = this.#awaiting;
     assert(work !== undefined && results.length === work.length, () => `${results.length} results for ${work?.length ?? 'no'} members`);

@@ -9,7 +9,7 @@ import { fromNewer } from '#terminal/etcd-flags/flags-3.6.ts';
 import { launchFlags } from '#terminal/etcd-flags/launch-flags.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { isFrom } from '#base/profile.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { discoveryOf, type Discovery } from '#terminal/etcd-flags/discovery-flags.ts';
 import { checkFlags } from '#terminal/etcd-flags/flag-checks.ts';
 import { forwardedNotes, toleratedErrors, toleratedNote } from '#terminal/etcd-flags/tolerated.ts';
@@ -19,7 +19,7 @@ import { resolvePath } from '#terminal/file-request.ts';
 export interface ServerLine {
   readonly level: 'info' | 'warn' | 'error' | 'fatal';
   readonly message: string;
-  readonly fields: Readonly<Record<string, Plain>>;
+  readonly fields: Readonly<Record<string, Serializable>>;
 }
 
 /** `--log-level`, `--log-format` and `--log-outputs`. */

@@ -10,8 +10,8 @@ import {
   flagList,
   flagString,
   stop,
-  type Answer,
-  type Ask,
+  type IoResult,
+  type IoRequest,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
@@ -21,7 +21,7 @@ import { endpointsLine, failureText, newClient, send, type Client, type V2Reques
 import { fieldOf, goStrings, itemsOf, jsonError, parseJson, textOf, type JsonValue } from '#terminal/etcdctl-v2/json.ts';
 
 /** A client for `/v2/auth`; with --debug the endpoints are told twice, as the real one does. */
-function* authClient(ctx: ScriptContext): Generator<Ask, Client, Answer> {
+function* authClient(ctx: ScriptContext): Generator<IoRequest, Client, IoResult> {
   const client = yield* newClient(ctx);
   if (flagBool(ctx, 'debug')) ctx.stderr(endpointsLine(client));
   return client;
@@ -32,7 +32,7 @@ type Asked =
   | { readonly ok: false; readonly text: string; readonly client: Client };
 
 /** Asks `/v2/auth/…`. An answer other than 200 and 201 is an error in the member's words. */
-function* tryAsk(ctx: ScriptContext, client: Client, request: V2Request): Generator<Ask, Asked, Answer> {
+function* tryAsk(ctx: ScriptContext, client: Client, request: V2Request): Generator<IoRequest, Asked, IoResult> {
   const result = yield* send(ctx, client, request);
   if (!result.ok) return { ok: false, text: failureText(result.failure), client: result.client };
   const { response } = result;
@@ -47,7 +47,7 @@ function* ask(
   ctx: ScriptContext,
   client: Client,
   request: V2Request,
-): Generator<Ask, { readonly client: Client; readonly json: JsonValue }, Answer> {
+): Generator<IoRequest, { readonly client: Client; readonly json: JsonValue }, IoResult> {
   const asked = yield* tryAsk(ctx, client, request);
   return asked.ok ? asked : stop(1, `${asked.text}\n`);
 }

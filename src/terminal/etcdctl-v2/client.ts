@@ -8,7 +8,7 @@ import { base64 } from '#base/text/base64.ts';
 import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import type { HttpOutcome } from '#terminal/etcdctl/connection/http-call.ts';
-import { flagBool, flagInt, flagString, stop, type Answer, type Ask, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import { flagBool, flagInt, flagString, stop, type IoResult, type IoRequest, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import type { Offer } from '#terminal/etcdctl/connection/secure.ts';
 import { readAuthorities, readPair, type Loaded } from '#base/tls/files.ts';
 import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
@@ -110,7 +110,7 @@ export function endpointError(endpoint: Endpoint, outcome: HttpOutcome): Endpoin
 }
 
 /** What happens while a request is out that is not its end: by default a signal ends the command. */
-export type OnOther = (answer: Answer) => void;
+export type OnOther = (answer: IoResult) => void;
 
 export const endOnSignal: OnOther = (answer) => {
   if (answer.type === 'signal') stop(answer.signal === 'INT' ? 130 : 143, '');
@@ -128,7 +128,7 @@ export function* exchange(
     readonly totalMicros: number;
     readonly onOther?: OnOther;
   },
-): Generator<Ask, HttpOutcome, Answer> {
+): Generator<IoRequest, HttpOutcome, IoResult> {
   ctx.request(1, {
     endpoint: endpoint.address,
     method: request.method,
@@ -152,7 +152,7 @@ export function* exchange(
 }
 
 /** Asks one endpoint after the other, beginning with the one that answered last. */
-export function* send(ctx: ScriptContext, client: Client, request: V2Request, onOther?: OnOther): Generator<Ask, V2Result, Answer> {
+export function* send(ctx: ScriptContext, client: Client, request: V2Request, onOther?: OnOther): Generator<IoRequest, V2Result, IoResult> {
   const errors: EndpointError[] = [];
   const total = Number(flagInt(ctx, 'total-timeout')) / MICROS;
   if (request.endless !== true && total <= 0) return expired(client);
@@ -218,7 +218,7 @@ function givenEndpoints(ctx: ScriptContext): readonly Endpoint[] {
   });
 }
 
-function* authorization(ctx: ScriptContext): Generator<Ask, string, Answer> {
+function* authorization(ctx: ScriptContext): Generator<IoRequest, string, IoResult> {
   const user = flagString(ctx, 'username');
   if (user === '') return '';
   const full = user.includes(':') ? user : `${user}:${yield* readHidden(ctx, 'Password: ')}`;
@@ -226,7 +226,7 @@ function* authorization(ctx: ScriptContext): Generator<Ask, string, Answer> {
 }
 
 /** What the flags about certificates come to; a name service is not there. */
-function* offerOf(ctx: ScriptContext): Generator<Ask, Offer | undefined, Answer> {
+function* offerOf(ctx: ScriptContext): Generator<IoRequest, Offer | undefined, IoResult> {
   const [cert = '', key = '', ca = ''] = ['cert-file', 'key-file', 'ca-file'].map((name) => flagString(ctx, name));
   const domain = flagString(ctx, 'discovery-srv');
   if (domain !== '')
@@ -251,7 +251,7 @@ function* offerOf(ctx: ScriptContext): Generator<Ask, Offer | undefined, Answer>
 }
 
 /** A client of the endpoints as given. */
-export function* plainClient(ctx: ScriptContext): Generator<Ask, Client, Answer> {
+export function* plainClient(ctx: ScriptContext): Generator<IoRequest, Client, IoResult> {
   const offer = yield* offerOf(ctx);
   const endpoints = givenEndpoints(ctx);
   return { offer, endpoints, pinned: 0, authorization: yield* authorization(ctx) };
@@ -261,7 +261,7 @@ export function* plainClient(ctx: ScriptContext): Generator<Ask, Client, Answer>
 export const endpointsLine = (client: Client): string => `Cluster-Endpoints: ${client.endpoints.map((e) => e.base).join(', ')}\n`;
 
 /** A client of what the members say their endpoints are, unless --no-sync. Nobody there at all ends the command. */
-export function* newClient(ctx: ScriptContext): Generator<Ask, Client, Answer> {
+export function* newClient(ctx: ScriptContext): Generator<IoRequest, Client, IoResult> {
   const client = yield* plainClient(ctx);
   const debug = flagBool(ctx, 'debug');
   const synced = flagBool(ctx, 'no-sync') ? client : yield* sync(ctx, client, debug);
@@ -269,7 +269,7 @@ export function* newClient(ctx: ScriptContext): Generator<Ask, Client, Answer> {
   return synced;
 }
 
-function* sync(ctx: ScriptContext, client: Client, debug: boolean): Generator<Ask, Client, Answer> {
+function* sync(ctx: ScriptContext, client: Client, debug: boolean): Generator<IoRequest, Client, IoResult> {
   if (debug) ctx.stderr(`start to sync cluster using endpoints(${client.endpoints.map((e) => e.base).join(',')})\n`);
   const result = yield* send(ctx, client, { method: 'GET', target: '/v2/members' });
   let found = result.client;

@@ -7,8 +7,8 @@ import {
   flagInt,
   flagString,
   stop,
-  type Answer,
-  type Ask,
+  type IoResult,
+  type IoRequest,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
@@ -32,8 +32,8 @@ function target(key: string, query: Query): string {
 /** Asks the cluster about a key; a failure ends the command. */
 function* ask(
   ctx: ScriptContext,
-  make: (key: string) => V2Request | Generator<Ask, V2Request, Answer>,
-): Generator<Ask, KeysResponse, Answer> {
+  make: (key: string) => V2Request | Generator<IoRequest, V2Request, IoResult>,
+): Generator<IoRequest, KeysResponse, IoResult> {
   const client = yield* newClient(ctx);
   const [key] = ctx.args;
   if (key === undefined) return stop(badArguments(ctx), 'Error:  key required\n');
@@ -60,7 +60,7 @@ function change(ctx: ScriptContext, key: string, { value, query = {}, method = '
 }
 
 /** The value: the second argument, or all of standard input, which must hold something. */
-function* valueOf(ctx: ScriptContext): Generator<Ask, string, Answer> {
+function* valueOf(ctx: ScriptContext): Generator<IoRequest, string, IoResult> {
   const [, argument] = ctx.args;
   if (argument !== undefined) return argument;
   const input = yield { type: 'input' };

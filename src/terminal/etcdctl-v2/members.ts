@@ -2,8 +2,17 @@
 
 import { fromUtf8 } from '#base/bytes.ts';
 import { encodeUriBytes } from '#base/text/byte-escapes.ts';
-import type { Plain } from '#base/plain.ts';
-import { become, exit, flagBool, stop, type Answer, type Ask, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import type { Serializable } from '#base/plain.ts';
+import {
+  enterPhase,
+  exit,
+  flagBool,
+  stop,
+  type IoResult,
+  type IoRequest,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 import { urlProblem } from '#base/text/member-urls.ts';
 import type { V2Command } from '#terminal/etcdctl-v2/cli.ts';
 import {
@@ -54,7 +63,7 @@ function* ask(
   request: V2Request,
   expected: readonly number[],
   told: readonly number[] = [],
-): Generator<Ask, Asked, Answer> {
+): Generator<IoRequest, Asked, IoResult> {
   const result = yield* send(ctx, client, request);
   if (!result.ok) return { ok: false, text: failureText(result.failure) };
   const text = refusal(result.response, expected, told);
@@ -139,7 +148,7 @@ const CHECK_MICROS = 10_000_000;
 function* health(ctx: ScriptContext): Script {
   const client = yield* plainClient(ctx);
   if (flagBool(ctx, 'debug')) ctx.stderr(endpointsLine(client));
-  return become('v2 cluster-health check', client);
+  return enterPhase('v2 cluster-health check', client);
 }
 
 const onOther =
@@ -149,7 +158,7 @@ const onOther =
   };
 
 /** Asks a member for its health, one of its URLs after the other. */
-function* memberHealth(ctx: ScriptContext, member: Member, { offer }: Client): Generator<Ask, boolean, Answer> {
+function* memberHealth(ctx: ScriptContext, member: Member, { offer }: Client): Generator<IoRequest, boolean, IoResult> {
   if (member.clientURLs.length === 0) {
     ctx.stdout(`member ${member.id} is unreachable: no available published client urls\n`);
     return false;
@@ -178,7 +187,7 @@ function* memberHealth(ctx: ScriptContext, member: Member, { offer }: Client): G
   return false;
 }
 
-function* healthCheck(ctx: ScriptContext, data: Plain): Script {
+function* healthCheck(ctx: ScriptContext, data: Serializable): Script {
   const result = yield* send(ctx, data as Client, MEMBERS, onOther(ctx)); // only health and this phase enter it
   if (!result.ok) {
     ctx.stdout('cluster may be unhealthy: failed to list members\n');
@@ -198,7 +207,7 @@ function* healthCheck(ctx: ScriptContext, data: Plain): Script {
   ctx.timer(CHECK_TIMER, CHECK_MICROS);
   for (;;) {
     const answer = yield { type: 'next', lines: false };
-    if (answer.type === 'timer' && answer.timer === CHECK_TIMER) return become('v2 cluster-health check', result.client);
+    if (answer.type === 'timer' && answer.timer === CHECK_TIMER) return enterPhase('v2 cluster-health check', result.client);
     onOther(ctx)(answer);
   }
 }

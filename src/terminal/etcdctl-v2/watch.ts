@@ -1,8 +1,18 @@
 /** watch and exec-watch of etcdctl for v2. One long poll at a time, each from the index after the last event. */
 
 import { childError } from '#terminal/etcdctl/connection/child-end.ts';
-import type { Plain } from '#base/plain.ts';
-import { become, exit, flagBool, flagInt, stop, type Answer, type Ask, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import type { Serializable } from '#base/plain.ts';
+import {
+  enterPhase,
+  exit,
+  flagBool,
+  flagInt,
+  stop,
+  type IoResult,
+  type IoRequest,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 import type { V2Command } from '#terminal/etcdctl-v2/cli.ts';
 import type { V2Flag } from '#terminal/etcdctl-v2/cli-flags.ts';
 import { failKeys, newClient, send, type Client, type OnOther } from '#terminal/etcdctl-v2/client.ts';
@@ -30,7 +40,10 @@ const onOther =
   };
 
 /** The next event, after as many polls as it takes: a member that goes away in peace answers with nothing. */
-function* nextEvent(ctx: ScriptContext, w: Watching): Generator<Ask, { readonly client: Client; readonly response: KeysResponse }, Answer> {
+function* nextEvent(
+  ctx: ScriptContext,
+  w: Watching,
+): Generator<IoRequest, { readonly client: Client; readonly response: KeysResponse }, IoResult> {
   let { client } = w;
   const query = encodeValues({ recursive: String(flagBool(ctx, 'recursive')), wait: 'true', waitIndex: w.index });
   for (;;) {
@@ -52,13 +65,13 @@ function* watch(ctx: ScriptContext): Script {
   const client = yield* newClient(ctx);
   const [key] = ctx.args;
   if (key === undefined) return stop(badArguments(ctx), 'Error:  key required\n');
-  return become('v2 watch next', { client, key, index: firstIndex(ctx), command: [], children: 0 } satisfies Watching);
+  return enterPhase('v2 watch next', { client, key, index: firstIndex(ctx), command: [], children: 0 } satisfies Watching);
 }
 
-function* watchNext(ctx: ScriptContext, data: Plain): Script {
+function* watchNext(ctx: ScriptContext, data: Serializable): Script {
   const w = data as Watching; // only watch and this phase enter it
   const { client, response } = yield* nextEvent(ctx, w);
-  const again = become('v2 watch next', { ...w, client, index: String(response.node.modifiedIndex + 1) });
+  const again = enterPhase('v2 watch next', { ...w, client, index: String(response.node.modifiedIndex + 1) });
   if (response.node.dir) return again;
   if (flagBool(ctx, 'recursive')) ctx.stdout(`[${response.action}] ${response.node.key}\n`);
   printResponse(ctx, response);
@@ -78,17 +91,17 @@ function* execWatch(ctx: ScriptContext): Script {
   const client = yield* newClient(ctx);
   if (ctx.args.length < 2) return stop(badArguments(ctx), 'Error:  key and command to exec required\n');
   const [key, command] = keyAndCommand(ctx.args);
-  return become('v2 exec-watch next', { client, key, index: firstIndex(ctx), command, children: 0 } satisfies Watching);
+  return enterPhase('v2 exec-watch next', { client, key, index: firstIndex(ctx), command, children: 0 } satisfies Watching);
 }
 
-function* execWatchNext(ctx: ScriptContext, data: Plain): Script {
+function* execWatchNext(ctx: ScriptContext, data: Serializable): Script {
   const w = data as Watching; // only execWatch and this phase enter it
   const { client, response } = yield* nextEvent(ctx, w);
   const { node, action } = response;
   const next = { ...w, client, index: String(node.modifiedIndex + 1) };
   if (node.dir) {
     ctx.stderr(`Ignored dir ${node.key} change\n`);
-    return become('v2 exec-watch next', next);
+    return enterPhase('v2 exec-watch next', next);
   }
   const children = w.children + 1;
   ctx.spawn(children, w.command, {
@@ -98,7 +111,7 @@ function* execWatchNext(ctx: ScriptContext, data: Plain): Script {
     ETCD_WATCH_KEY: node.key,
     ETCD_WATCH_VALUE: node.value,
   });
-  return become('v2 exec-watch next', { ...next, children });
+  return enterPhase('v2 exec-watch next', { ...next, children });
 }
 
 const AFTER: V2Flag = { names: ['after-index'], type: 'int', fallback: '0', usage: 'begin after this index' };

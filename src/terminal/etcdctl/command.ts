@@ -3,11 +3,11 @@
  * it.
  */
 
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { parseFlags, type FlagSpec, type FlagValue } from '#terminal/etcdctl/flags.ts';
 import type { Script, ScriptContext } from '#terminal/etcdctl/script.ts';
 
-export type Phase = (ctx: ScriptContext, data: Plain) => Script;
+export type Phase = (ctx: ScriptContext, data: Serializable) => Script;
 
 /** A command or, with children, a group of commands. */
 export interface Command {

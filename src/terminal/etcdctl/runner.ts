@@ -6,12 +6,12 @@
 import { assert } from '#base/assert.ts';
 import type { SimTime } from '#base/brand.ts';
 import { bytesOfText, concatBytes, EMPTY_BYTES } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
 import { takeAnswer } from '#terminal/etcdctl/connection/take-answer.ts';
 import type { Launch, LoginContext, Operation, RunnerState } from '#terminal/etcdctl/connection/run-state.ts';
-import { CommandFailure, type Answer, type Ask, type Outcome, type Script } from '#terminal/etcdctl/script.ts';
+import { CommandFailure, type IoResult, type IoRequest, type PhaseResult, type Script } from '#terminal/etcdctl/script.ts';
 import { Transport } from '#terminal/etcdctl/connection/transport.ts';
 
 const INPUT_BYTES_MAX = 64 << 20;
@@ -40,14 +40,14 @@ export function launch(phases: ReadonlyMap<string, Phase>, l: Launch): ProgramSt
   return runner.result();
 }
 
-export function resume(phases: ReadonlyMap<string, Phase>, state: Plain, event: ProgramEvent, now: SimTime): ProgramStep {
+export function resume(phases: ReadonlyMap<string, Phase>, state: Serializable, event: ProgramEvent, now: SimTime): ProgramStep {
   const runner = new Runner(phases, { ...(state as unknown as RunnerState) }, now); // what `launch` and this function returned before
   runner.handle(event);
   return runner.result();
 }
 
 /** Whether the command waits for its standard input. */
-export function readsInput(state: Plain): boolean {
+export function readsInput(state: Serializable): boolean {
   const { ask } = state as unknown as RunnerState; // as above
   return ask !== undefined && (ask.type === 'input' || ask.type === 'line' || (ask.type === 'next' && ask.lines));
 }
@@ -72,7 +72,7 @@ class Runner {
   }
 
   result(): ProgramStep {
-    return { state: this.#state as unknown as Plain, effects: this.#effects }; // made of plain values only
+    return { state: this.#state as unknown as Serializable, effects: this.#effects }; // made of plain values only
   }
 
   #emit(effect: ProgramEffect): void {
@@ -114,7 +114,7 @@ class Runner {
     this.#emit({ type: 'exit', code });
   }
 
-  #enqueue(answer: Answer): void {
+  #enqueue(answer: IoResult): void {
     assert(this.#state.pending.length < PENDING_MAX, 'events beyond the limit of a program');
     this.#state.pending = [...this.#state.pending, answer];
   }
@@ -139,7 +139,7 @@ class Runner {
   }
 
   /** Replays the phase over its answers, then goes on live. Undefined: it waits for something that is not there yet. */
-  #runPhase(): Outcome | undefined {
+  #runPhase(): PhaseResult | undefined {
     const s = this.#state;
     const phase = this.#phases.get(s.phase);
     assert(phase !== undefined, () => `no phase ${s.phase}`);
@@ -231,7 +231,7 @@ class Runner {
   }
 
   /** Starts what an ask needs. */
-  #begin(ask: Ask): void {
+  #begin(ask: IoRequest): void {
     if (ask.type === 'file') this.#emit({ type: 'file', file: 1, request: ask.request });
     else this.#transport.begin(ask);
   }

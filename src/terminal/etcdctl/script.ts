@@ -6,7 +6,7 @@
  */
 
 import type { Bytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { codeName, type ApiError } from '#etcd/api/errors.ts';
 import type { Method } from '#etcd/api/rpc.ts';
 import type { FileAnswer, FileRequest } from '#terminal/file-request.ts';
@@ -15,7 +15,7 @@ import type { HttpOutcome, HttpRequest } from '#terminal/etcdctl/connection/http
 import { isList, type FlagValue } from '#terminal/etcdctl/flags.ts';
 
 /** What a running command waits for. */
-export type Ask =
+export type IoRequest =
   /** One unary call. Without an endpoint the client's balancer chooses and fails over. */
   | { readonly type: 'call'; readonly method: string; readonly body: Bytes; readonly endpoint: string | undefined }
   /** The same call to several endpoints at once; the answers come in the order of their arrival. */
@@ -44,7 +44,7 @@ export interface CallAnswer {
   readonly tookMicros: number;
 }
 
-export type Answer =
+export type IoResult =
   | CallAnswer
   | { readonly type: 'calls'; readonly answers: readonly CallAnswer[] }
   | { readonly type: 'input'; readonly data: Bytes }
@@ -62,11 +62,11 @@ export type Answer =
   | { readonly type: 'stream-end'; readonly stream: number; readonly error: ApiError | undefined };
 
 /** How a phase ends: the program's exit, or the next phase. */
-export type Outcome =
+export type PhaseResult =
   | { readonly type: 'exit'; readonly code: number }
-  | { readonly type: 'become'; readonly phase: string; readonly data: Plain };
+  | { readonly type: 'become'; readonly phase: string; readonly data: Serializable };
 
-export type Script = Generator<Ask, Outcome, Answer>;
+export type Script = Generator<IoRequest, PhaseResult, IoResult>;
 
 /** What a command was started with. */
 export interface CommandLine {
@@ -143,8 +143,8 @@ export const stop = (code: number, stderr: string): never => {
 /** Ends the command with `Error: message`. */
 export const fail = (code: number, message: string): never => stop(code, `Error: ${message}\n`);
 
-export const exit = (code: number = Exit.Success): Outcome => ({ type: 'exit', code });
-export const become = (phase: string, data: Plain): Outcome => ({ type: 'become', phase, data });
+export const exit = (code: number = Exit.Success): PhaseResult => ({ type: 'exit', code });
+export const enterPhase = (phase: string, data: Serializable): PhaseResult => ({ type: 'become', phase, data });
 
 /** The result of a typed call. */
 export type Result<T> =
@@ -163,7 +163,7 @@ export function* call<Request, Response>(
   method: Method<Request, Response>,
   request: Request,
   endpoint?: string,
-): Generator<Ask, Result<Response>, Answer> {
+): Generator<IoRequest, Result<Response>, IoResult> {
   const answer = yield { type: 'call', method: method.path, body: method.request.encode(request).finish(), endpoint };
   if (answer.type !== 'call') return fail(Exit.Error, `internal: ${answer.type} instead of the end of a call`);
   return decodeAnswer(method, answer);
@@ -174,7 +174,7 @@ export function* must<Request, Response>(
   method: Method<Request, Response>,
   request: Request,
   endpoint?: string,
-): Generator<Ask, Response, Answer> {
+): Generator<IoRequest, Response, IoResult> {
   const result = yield* call(method, request, endpoint);
   return result.ok ? result.value : fail(Exit.Error, errorText(result.error));
 }

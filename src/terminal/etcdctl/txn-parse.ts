@@ -9,7 +9,7 @@ import { goQuoteBytes } from '#base/text/go-quote.ts';
 import { DEL_FLAGS, DEL_RANGE_FLAG, delRequest, getFlags, getRequest, PUT_FLAGS, putRequest } from '#terminal/etcdctl/kv-ops.ts';
 import { usageText } from '#terminal/etcdctl/help.ts';
 import { warnOfRange } from '#terminal/etcdctl/range-warning.ts';
-import { Exit, fail, type Answer, type Ask, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import { Exit, fail, type IoResult, type IoRequest, type ScriptContext } from '#terminal/etcdctl/script.ts';
 
 type Target = NonNullable<Compare['targetUnion']>['type'];
 
@@ -79,7 +79,7 @@ const OPERATIONS: ReadonlyMap<string, { readonly use: string; readonly flags: (p
 ]);
 
 /** Reads a get, put or del line; one with a wrong flag ends the command, with the usage of its kind. */
-export function* parseOperation(ctx: ScriptContext, line: string): Generator<Ask, RequestOp, Answer> {
+export function* parseOperation(ctx: ScriptContext, line: string): Generator<IoRequest, RequestOp, IoResult> {
   const words = lineWords(line);
   const [name = '', ...rest] = words;
   if (words.length < 2) return fail(Exit.InvalidInput, `invalid txn compare request: ${line}`);

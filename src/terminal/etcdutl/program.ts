@@ -1,7 +1,7 @@
 /** etcdutl as a program of the world: what is done to a stopped member's files. It came with etcd 3.5. */
 
 import { bytesOfText } from '#base/bytes.ts';
-import { DEFAULT_PROFILE, isFrom, profileOf, releaseOf, type Profile, type Release } from '#base/profile.ts';
+import { DEFAULT_PROFILE, isFrom, profileOf, releaseOf, type EtcdVersion, type Release } from '#base/profile.ts';
 import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { collectPhases, resolve, type Command, type Phase } from '#terminal/etcdctl/command.ts';
 import { completionCommand } from '#terminal/etcdctl/commands/completion.ts';
@@ -69,7 +69,7 @@ const SAVE: Command = {
   },
 };
 
-const treeOf = (profile: Profile): Command => ({
+const treeOf = (profile: EtcdVersion): Command => ({
   name: 'etcdutl',
   use: '',
   short: 'An administrative command line tool for etcd3.',

@@ -1,7 +1,7 @@
 /** curl, as far as etcd's documentation and tutorials use it. */
 
 import { bytesOfText, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { FileAnswer } from '#terminal/file-request.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
 import type { CallEvent, Connection, Program, ProgramEffect, ProgramEvent, ProgramStart, ProgramStep } from '#terminal/program.ts';
@@ -190,7 +190,7 @@ function remoteName(url: string): string {
   return name === '' ? 'curl_response' : name;
 }
 
-function onEvent(plain: Plain, event: ProgramEvent, now: number): ProgramStep {
+function onEvent(plain: Serializable, event: ProgramEvent, now: number): ProgramStep {
   const state = plain as CurlState | null; // what this program returned before
   if (state === null) return step(null, []);
   switch (event.type) {

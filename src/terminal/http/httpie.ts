@@ -3,7 +3,7 @@
 import { base64 } from '#base/text/base64.ts';
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
 import { concatBytes, EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { FileAnswer } from '#terminal/file-request.ts';
 import { contentOf, curlOffer, fileQuestions, roleOf, type CertificateOptions, type CurlFiles } from '#terminal/http/curl-tls.ts';
 import type { Program, ProgramEffect, ProgramEvent, ProgramStart, ProgramStep } from '#terminal/program.ts';
@@ -32,7 +32,7 @@ const USAGE =
   'usage:\n    http [METHOD] URL [REQUEST_ITEM ...]\n\n  name==value   in the query      name=value   in the JSON body (with -f in a form)\n  name:=json    raw JSON          Name:value   a header\n  -v  the request too   -h  headers only   -b  body only   -f  form\n' +
   '  --verify=FILE, --verify=no   whose servers are trusted   --cert=FILE --cert-key=FILE   what is shown to them\n';
 
-const step = (state: Plain, effects: readonly ProgramEffect[]): ProgramStep => ({ state, effects });
+const step = (state: Serializable, effects: readonly ProgramEffect[]): ProgramStep => ({ state, effects });
 const out = (text: string): ProgramEffect => ({ type: 'stdout', data: utf8(text) });
 const err = (text: string): ProgramEffect => ({ type: 'stderr', data: utf8(text) });
 
@@ -211,7 +211,7 @@ function shownBody(state: HttpieState): string {
   return `${scanned.type === 'ok' ? pretty(scanned.node, '') : text}\n\n`;
 }
 
-function onEvent(plain: Plain, event: ProgramEvent): ProgramStep {
+function onEvent(plain: Serializable, event: ProgramEvent): ProgramStep {
   const state = plain as HttpieState | null; // what this program returned before
   if (state === null) return step(plain, []);
   if (event.type === 'signal') return step(state, [{ type: 'exit', code: event.signal === 'INT' ? 130 : 143 }]);

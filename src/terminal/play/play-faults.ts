@@ -10,7 +10,7 @@ import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 import { defined, flagBoolean, flagNumber, flagRange, flagText, type FlagKind, type PlayWords } from '#terminal/play/play-flags.ts';
 import { checkNode, readNodes, ROLES, type PlayContext } from '#terminal/play/play-nodes.ts';
-import type { DiskSettings, LinkSettings, NodeRef, PlayCommand, WorldCommand } from '#terminal/world-command.ts';
+import type { DiskSettings, LinkSettings, NodeRef, PlayCommand, SimCommand } from '#terminal/world-command.ts';
 
 type FaultResult = { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem;
 type Reader = (split: PlayWords, head: Word, context: PlayContext | undefined) => FaultResult;
@@ -20,16 +20,16 @@ interface FaultEntry {
   readonly read: Reader;
 }
 
-const world = (command: WorldCommand): FaultResult => ({ type: 'ok', command: { type: 'world', command } });
+const sim = (command: SimCommand): FaultResult => ({ type: 'ok', command: { type: 'world', command } });
 const problem = (message: string, column: number): SyntaxProblem => ({ type: 'error', message, column });
 
-type MakeCommand = (nodes: readonly NodeRef[], flags: PlayWords['flags']) => WorldCommand;
+type MakeCommand = (nodes: readonly NodeRef[], flags: PlayWords['flags']) => SimCommand;
 
 const onNodes =
   (make: MakeCommand): Reader =>
   (split, head, context) => {
     const nodes = readNodes(split.words, head, context);
-    return nodes.type === 'error' ? nodes : world(make(nodes.nodes, split.flags));
+    return nodes.type === 'error' ? nodes : sim(make(nodes.nodes, split.flags));
   };
 
 /** With `--etcd`, another release of the program is started. */
@@ -37,10 +37,10 @@ const readRestart: Reader = (split, head, context) => {
   const nodes = readNodes(split.words, head, context);
   if (nodes.type === 'error') return nodes;
   const version = flagText(split.flags, 'etcd');
-  if (version === undefined) return world({ type: 'restart', nodes: nodes.nodes });
+  if (version === undefined) return sim({ type: 'restart', nodes: nodes.nodes });
   const etcd = profileOf(version) ?? profileOfVersion(version);
   if (etcd === undefined) return problem(`--etcd: ${PROFILE_CHOICE}, not ${goQuote(version)}`, head.column);
-  return world({ type: 'restart', nodes: nodes.nodes, etcd });
+  return sim({ type: 'restart', nodes: nodes.nodes, etcd });
 };
 
 /** What can be done to clients too. */
@@ -48,7 +48,7 @@ const onActors =
   (make: MakeCommand): Reader =>
   (split, head, context) => {
     const nodes = readNodes(split.words, head, context, context?.clients);
-    return nodes.type === 'error' ? nodes : world(make(nodes.nodes, split.flags));
+    return nodes.type === 'error' ? nodes : sim(make(nodes.nodes, split.flags));
   };
 
 /** The file of a data directory in which a bit is flipped: the newest of the log or of the snapshots, or a name. */
@@ -104,13 +104,13 @@ function readKill(split: PlayWords, head: Word, context: PlayContext | undefined
   const isAsked = flagBoolean(split.flags, 'term') ?? false;
   if (isAsked && (powerLoss || at !== undefined))
     return problem('--term lets a process end by itself: neither --power-loss nor --at goes with it', head.column);
-  return world({ type: 'kill', nodes: nodes.nodes, powerLoss, ...(at === undefined ? {} : { at }), ...(isAsked ? { term: true } : {}) });
+  return sim({ type: 'kill', nodes: nodes.nodes, powerLoss, ...(at === undefined ? {} : { at }), ...(isAsked ? { term: true } : {}) });
 }
 
 function readHeal({ words, flags }: PlayWords): FaultResult {
   const [extra] = words;
   if (extra !== undefined) return problem(`play heal takes no ${goQuote(extra.text)}`, extra.column);
-  return world(flagBoolean(flags, 'all') === true ? { type: 'heal', all: true } : { type: 'heal' });
+  return sim(flagBoolean(flags, 'all') === true ? { type: 'heal', all: true } : { type: 'heal' });
 }
 
 function readPartition(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
@@ -133,7 +133,7 @@ function readPartition(split: PlayWords, head: Word, context: PlayContext | unde
     if (seen.has(name)) return problem(`${name} stands on two sides`, head.column);
     seen.add(name);
   }
-  return world({ type: 'partition', sides });
+  return sim({ type: 'partition', sides });
 }
 
 function readLink(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
@@ -158,7 +158,7 @@ function readLink(split: PlayWords, head: Word, context: PlayContext | undefined
     bandwidth: flagNumber(flags, 'bandwidth'),
   });
   if (flags.size === 0) return problem('play link needs --cut, --latency, --loss, --duplicate, --reorder or --bandwidth', head.column);
-  return world({ type: 'link', from: from.text, to: to.text, both: arrow.text === '<>', settings });
+  return sim({ type: 'link', from: from.text, to: to.text, both: arrow.text === '<>', settings });
 }
 
 function readDisk(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
@@ -185,7 +185,7 @@ function readDisk(split: PlayWords, head: Word, context: PlayContext | undefined
     corrupt: typeof corrupt === 'number' ? corrupt : corrupt === undefined ? undefined : ('random' as const),
     corruptFile,
   });
-  return world({ type: 'disk', nodes: nodes.nodes, settings });
+  return sim({ type: 'disk', nodes: nodes.nodes, settings });
 }
 
 function readClock(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
@@ -194,16 +194,16 @@ function readClock(split: PlayWords, head: Word, context: PlayContext | undefine
   const settings = defined({ rate: flagNumber(split.flags, 'rate'), jumpMicros: flagNumber(split.flags, 'jump') });
   return split.flags.size === 0
     ? problem('play clock needs --rate, such as --rate 1.2, or --jump, such as --jump 5s or --jump=-5s', head.column)
-    : world({ type: 'clock', nodes: nodes.nodes, ...settings });
+    : sim({ type: 'clock', nodes: nodes.nodes, ...settings });
 }
 
 function readTimers(split: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
   const [mode, ...words] = split.words;
   if (mode?.text !== 'align' && mode?.text !== 'spread')
     return problem('play timers needs align or spread, and members if not all are meant', mode?.column ?? head.column);
-  if (words.length === 0) return world({ type: 'timers', nodes: ['all'], mode: mode.text });
+  if (words.length === 0) return sim({ type: 'timers', nodes: ['all'], mode: mode.text });
   const nodes = readNodes(words, head, context);
-  return nodes.type === 'error' ? nodes : world({ type: 'timers', nodes: nodes.nodes, mode: mode.text });
+  return nodes.type === 'error' ? nodes : sim({ type: 'timers', nodes: nodes.nodes, mode: mode.text });
 }
 
 function readClient({ words, flags }: PlayWords, head: Word, context: PlayContext | undefined): FaultResult {
@@ -215,7 +215,7 @@ function readClient({ words, flags }: PlayWords, head: Word, context: PlayContex
   const retry = flagText(flags, 'retry');
   if (retry !== 'none' && retry !== 'blind')
     return problem(`play client needs --retry none or --retry blind${retry === undefined ? '' : `, not ${goQuote(retry)}`}`, head.column);
-  return world({ type: 'client', client: name.text, retry });
+  return sim({ type: 'client', client: name.text, retry });
 }
 
 function readMessage(split: PlayWords, head: Word): FaultResult {
@@ -228,7 +228,7 @@ function readMessage(split: PlayWords, head: Word): FaultResult {
   const [action] = chosen;
   if (chosen.length + (delay === undefined ? 0 : 1) !== 1)
     return problem('play message needs one of --drop, --duplicate, --deliver, --delay D', head.column);
-  return world({ type: 'message', event: Number(event.text), action: action ?? 'delay', delayMicros: delay ?? 0 });
+  return sim({ type: 'message', event: Number(event.text), action: action ?? 'delay', delayMicros: delay ?? 0 });
 }
 
 /** A decision for a member, by hand. */
@@ -241,8 +241,8 @@ function readDecide({ words }: PlayWords, head: Word): FaultResult {
     return problem(`play decide needs what the member does with the message: one of ${DECISIONS.join(', ')}`, what?.column ?? head.column);
   const tooMuch = takesIndex(does) ? extra : index;
   if (tooMuch !== undefined) return problem(`play decide ${does} takes no ${goQuote(tooMuch.text)}`, tooMuch.column);
-  if (!takesIndex(does)) return world({ type: 'decide', event: Number(event.text), does });
+  if (!takesIndex(does)) return sim({ type: 'decide', event: Number(event.text), does });
   if (index === undefined || !/^\d{1,15}$/.test(index.text))
     return problem(`play decide ${does} needs an index of the log: play decide ${event.text} ${does} 12`, index?.column ?? head.column);
-  return world({ type: 'decide', event: Number(event.text), does, index: Number(index.text) });
+  return sim({ type: 'decide', event: Number(event.text), does, index: Number(index.text) });
 }

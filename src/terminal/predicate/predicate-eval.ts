@@ -1,8 +1,8 @@
-/** What a condition means over a world: who implements {@link PredicateWorld} can evaluate every predicate. */
+/** What a condition means over a world: who implements {@link PredicateSim} can evaluate every predicate. */
 
 import { unreachable } from '#base/assert.ts';
 import { NO_NODE, type NodeId } from '#base/brand.ts';
-import type { Changing, Comparison, NumberQuantity, Outcome, Predicate, Scope } from '#terminal/predicate/predicate.ts';
+import type { Changing, Comparison, NumberQuantity, JobStatus, Predicate, Scope } from '#terminal/predicate/predicate.ts';
 
 /** What a member shows of itself at any time; the member's own status fits. */
 export interface PredicateStatus {
@@ -36,7 +36,7 @@ export interface PredicateMember {
 }
 
 /** The questions that a condition may ask. `member` is an index into `members()`. Asking must not change the world. */
-export interface PredicateWorld {
+export interface PredicateSim {
   /** In the order of their numbers: member 1 is the first. */
   members(): readonly PredicateMember[];
   /** The newest value of a key in the store of a member, as text; undefined if it is not there. */
@@ -57,9 +57,9 @@ export interface PredicateWorld {
    * What became of a named process: running, exit 0, failed with a definite error, or of unknown effect. Undefined: no
    * such process.
    */
-  outcome(process: string): Outcome | undefined;
+  outcome(process: string): JobStatus | undefined;
   /** How many processes ended so, as far as they are remembered, or run. */
-  outcomes(outcome: Outcome): number;
+  outcomes(outcome: JobStatus): number;
   /** The lease of a key as a member knows it, lower-case hex; `none` without one. */
   leaseOf(member: number, key: string): string;
   /** The key under a prefix that was made first; `none` if there is none. */
@@ -124,8 +124,8 @@ function compare(a: number, comparison: Comparison, b: number): boolean {
 }
 
 /** Whether a statement holds in a scope; over no live member nothing holds. */
-function holds(world: PredicateWorld, scope: Scope, test: (member: PredicateMember, index: number) => boolean): boolean {
-  const members = world.members();
+function holds(sim: PredicateSim, scope: Scope, test: (member: PredicateMember, index: number) => boolean): boolean {
+  const members = sim.members();
   const chosen = scope.type === 'node' ? resolveNodes(members, scope.node) : [...members.keys()];
   const living = chosen.flatMap((index) => {
     const member = members[index];
@@ -151,7 +151,7 @@ function isMajority(members: readonly PredicateMember[], some: readonly Predicat
   return some.filter(({ status }) => voters.includes(status.id)).length * 2 > voters.length;
 }
 
-function quantity(world: PredicateWorld, member: PredicateMember, index: number, name: NumberQuantity): number {
+function quantity(sim: PredicateSim, member: PredicateMember, index: number, name: NumberQuantity): number {
   const s = member.status;
   switch (name) {
     case 'term':
@@ -175,11 +175,11 @@ function quantity(world: PredicateWorld, member: PredicateMember, index: number,
     case 'timeout':
       return s.electionTimeout;
     case 'leases':
-      return world.leases(index).length;
+      return sim.leases(index).length;
     case 'dbsize':
     case 'watchers':
     case 'lead-changes':
-      return world.measure(index, name);
+      return sim.measure(index, name);
   }
 }
 
@@ -189,8 +189,8 @@ function isVoteFor(members: readonly PredicateMember[], { status }: PredicateMem
   return resolveNodes(members, node).some((i) => members[i]?.status.id === status.vote);
 }
 
-function liveness(world: PredicateWorld, what: 'alive' | 'frozen' | 'dead', node: string): boolean {
-  const members = world.members();
+function liveness(sim: PredicateSim, what: 'alive' | 'frozen' | 'dead', node: string): boolean {
+  const members = sim.members();
   const chosen = resolveNodes(members, node);
   return (
     chosen.length > 0 &&
@@ -228,7 +228,7 @@ export function hasMoments(p: Predicate): boolean {
 
 /** What `changes` compares, as text. */
 function valueOf(
-  world: PredicateWorld,
+  sim: PredicateSim,
   of: Exclude<Changing, { type: 'leader' | 'leaders' | 'outcomes' }>,
   member: PredicateMember,
   i: number,
@@ -239,136 +239,136 @@ function valueOf(
     case 'vote':
       return `${member.status.vote}`;
     case 'number':
-      return `${quantity(world, member, i, of.quantity)}`;
+      return `${quantity(sim, member, i, of.quantity)}`;
     case 'key': {
-      const value = world.keyValue(i, of.key);
+      const value = sim.keyValue(i, of.key);
       return value === undefined ? '' : `=${value}`;
     }
     case 'lease-of':
-      return world.leaseOf(i, of.key);
+      return sim.leaseOf(i, of.key);
     case 'owner':
-      return world.owner(i, of.key);
+      return sim.owner(i, of.key);
     case 'metric':
-      return `${world.metric(i, of.key)}`;
+      return `${sim.metric(i, of.key)}`;
     case 'alarm':
-      return [...world.alarms(i)].sort().join();
+      return [...sim.alarms(i)].sort().join();
   }
 }
 
-function changes(p: Extract<Predicate, { readonly type: 'changes' }>, world: PredicateWorld): boolean {
+function changes(p: Extract<Predicate, { readonly type: 'changes' }>, sim: PredicateSim): boolean {
   const { of, scope } = p;
   switch (of.type) {
     case 'leader': {
       // While nobody leads nothing has changed hands.
-      const name = workingLeader(world.members())?.name;
-      return name !== undefined && world.changed(p, '', name);
+      const name = workingLeader(sim.members())?.name;
+      return name !== undefined && sim.changed(p, '', name);
     }
     case 'leaders':
-      return world.changed(p, '', `${leadersOf(world)}`);
+      return sim.changed(p, '', `${leadersOf(sim)}`);
     case 'outcomes':
-      return world.changed(p, '', `${world.outcomes(of.outcome)}`);
+      return sim.changed(p, '', `${sim.outcomes(of.outcome)}`);
     default: {
       // Every member is looked at, so that all of them are remembered.
-      return holds(world, scope, (member, i) => world.changed(p, member.name, valueOf(world, of, member, i)));
+      return holds(sim, scope, (member, i) => sim.changed(p, member.name, valueOf(sim, of, member, i)));
     }
   }
 }
 
-const leadersOf = (world: PredicateWorld): number => world.members().filter((m) => live(m) && m.status.role === 'leader').length;
+const leadersOf = (sim: PredicateSim): number => sim.members().filter((m) => live(m) && m.status.role === 'leader').length;
 
 /** Whether a condition holds now. */
-export function evaluate(p: Predicate, world: PredicateWorld): boolean {
+export function evaluate(p: Predicate, sim: PredicateSim): boolean {
   switch (p.type) {
     case 'and': {
-      const left = evaluate(p.left, world);
-      return (left || remembers(p.right)) && evaluate(p.right, world) && left;
+      const left = evaluate(p.left, sim);
+      return (left || remembers(p.right)) && evaluate(p.right, sim) && left;
     }
     case 'or': {
-      const left = evaluate(p.left, world);
-      return (left && !remembers(p.right)) || evaluate(p.right, world) || left;
+      const left = evaluate(p.left, sim);
+      return (left && !remembers(p.right)) || evaluate(p.right, sim) || left;
     }
     case 'not':
-      return !evaluate(p.operand, world);
+      return !evaluate(p.operand, sim);
     default:
-      return evaluateStatement(p, world);
+      return evaluateStatement(p, sim);
   }
 }
 
-function evaluateStatement(p: Exclude<Predicate, { readonly type: 'and' | 'or' | 'not' }>, world: PredicateWorld): boolean {
+function evaluateStatement(p: Exclude<Predicate, { readonly type: 'and' | 'or' | 'not' }>, sim: PredicateSim): boolean {
   switch (p.type) {
     case 'has-leader':
-      return workingLeader(world.members()) !== undefined;
+      return workingLeader(sim.members()) !== undefined;
     case 'leader-is': {
-      const members = world.members();
+      const members = sim.members();
       const leader = workingLeader(members);
       if (leader === undefined) return false;
       return resolveNodes(members, p.node).includes(members.indexOf(leader)) === p.equal;
     }
     case 'leaders':
-      return compare(leadersOf(world), p.comparison, p.value);
+      return compare(leadersOf(sim), p.comparison, p.value);
     case 'liveness':
-      return liveness(world, p.what, p.node);
+      return liveness(sim, p.what, p.node);
     case 'number':
-      return holds(world, p.scope, (m, i) => compare(quantity(world, m, i, p.quantity), p.comparison, p.value));
+      return holds(sim, p.scope, (m, i) => compare(quantity(sim, m, i, p.quantity), p.comparison, p.value));
     case 'role':
       return holds(
-        world,
+        sim,
         p.scope,
         (m) => (p.role === 'learner' ? m.status.learner : !m.status.learner && m.status.role === p.role) === p.equal,
       );
     case 'vote':
-      return holds(world, p.scope, (m) => isVoteFor(world.members(), m, p.node) === p.equal);
+      return holds(sim, p.scope, (m) => isVoteFor(sim.members(), m, p.node) === p.equal);
     case 'key':
-      return holds(world, p.scope, (_, i) => {
-        const value = world.keyValue(i, p.key);
+      return holds(sim, p.scope, (_, i) => {
+        const value = sim.keyValue(i, p.key);
         return (p.value === undefined ? value !== undefined : value === p.value) === p.equal;
       });
     case 'entry':
-      return holds(world, p.scope, (_, i) => compare(world.entryTerm(i, p.index), p.comparison, p.value));
+      return holds(sim, p.scope, (_, i) => compare(sim.entryTerm(i, p.index), p.comparison, p.value));
     case 'messages': {
       const ends = (node: string | undefined): readonly number[] | undefined =>
-        node === undefined ? undefined : resolveNodes(world.members(), node);
-      return compare(world.messagesInFlight(p.kind, ends(p.from), ends(p.to)), p.comparison, p.value);
+        node === undefined ? undefined : resolveNodes(sim.members(), node);
+      return compare(sim.messagesInFlight(p.kind, ends(p.from), ends(p.to)), p.comparison, p.value);
     }
     case 'faults':
-      return compare(world.faultsInForce(p.node), p.comparison, p.value);
+      return compare(sim.faultsInForce(p.node), p.comparison, p.value);
     case 'alarm':
-      return holds(world, p.scope, (_, i) => (p.alarm === 'any' ? world.alarms(i).length > 0 : world.alarms(i).includes(p.alarm)));
+      return holds(sim, p.scope, (_, i) => (p.alarm === 'any' ? sim.alarms(i).length > 0 : sim.alarms(i).includes(p.alarm)));
     case 'lease':
-      return holds(world, p.scope, (_, i) => world.leases(i).includes(p.id));
+      return holds(sim, p.scope, (_, i) => sim.leases(i).includes(p.id));
     case 'lease-of':
-      return holds(world, p.scope, (_, i) => (world.leaseOf(i, p.key) === p.lease) === p.equal);
+      return holds(sim, p.scope, (_, i) => (sim.leaseOf(i, p.key) === p.lease) === p.equal);
     case 'owner':
-      return holds(world, p.scope, (_, i) => (world.owner(i, p.prefix) === p.key) === p.equal);
+      return holds(sim, p.scope, (_, i) => (sim.owner(i, p.prefix) === p.key) === p.equal);
     case 'metric':
-      return holds(world, p.scope, (_, i) => compare(world.metric(i, p.name), p.comparison, p.value));
+      return holds(sim, p.scope, (_, i) => compare(sim.metric(i, p.name), p.comparison, p.value));
     case 'outcome': {
-      if (p.process === 'any') return world.outcomes(p.outcome) > 0 === p.equal;
-      const outcome = world.outcome(p.process);
+      if (p.process === 'any') return sim.outcomes(p.outcome) > 0 === p.equal;
+      const outcome = sim.outcome(p.process);
       return outcome !== undefined && (outcome === p.outcome) === p.equal;
     }
     case 'outcomes':
-      return compare(world.outcomes(p.outcome), p.comparison, p.value);
+      return compare(sim.outcomes(p.outcome), p.comparison, p.value);
     case 'violated':
-      return p.property === undefined ? world.violations().length > 0 : world.violations().includes(p.property);
+      return p.property === undefined ? sim.violations().length > 0 : sim.violations().includes(p.property);
     case 'steps-down':
-      return holds(world, p.scope, (_, i) => world.steppedDown(i));
+      return holds(sim, p.scope, (_, i) => sim.steppedDown(i));
     case 'event':
-      return happened(world, p.kind, p.scope);
+      return happened(sim, p.kind, p.scope);
     case 'log':
-      return holds(world, p.scope, (_, i) => world.logged(i, p.line));
+      return holds(sim, p.scope, (_, i) => sim.logged(i, p.line));
     case 'changes':
-      return changes(p, world);
+      return changes(p, sim);
     default:
       return unreachable(p, 'predicate');
   }
 }
 
 /** Events happen to members that are not live too: one that crashed in this instant is not. */
-function happened(world: PredicateWorld, kind: string, scope: Scope): boolean {
-  if (scope.type === 'any') return world.happened(kind, undefined);
-  const members = world.members();
+function happened(sim: PredicateSim, kind: string, scope: Scope): boolean {
+  if (scope.type === 'any') return sim.happened(kind, undefined);
+  const members = sim.members();
   const chosen = scope.type === 'node' ? resolveNodes(members, scope.node) : [...members.keys()];
-  const passing = chosen.filter((i) => world.happened(kind, i)).length;
+  const passing = chosen.filter((i) => sim.happened(kind, i)).length;
   return scope.type === 'majority' ? passing * 2 > chosen.length : chosen.length > 0 && passing === chosen.length;
 }

@@ -5,7 +5,7 @@ import {
   resolveNodes,
   type PredicateMember,
   type PredicateStatus,
-  type PredicateWorld,
+  type PredicateSim,
 } from '#terminal/predicate/predicate-eval.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 
@@ -35,7 +35,7 @@ const member = (n: number, status: Partial<PredicateStatus> = {}, more: Partial<
   },
   ...more,
 });
-const world = (members: readonly PredicateMember[]): PredicateWorld => ({
+const sim = (members: readonly PredicateMember[]): PredicateSim => ({
   members: () => members,
   keyValue: (m, key) => (key === 'foo' && m !== 2 ? 'bar' : undefined),
   entryTerm: (_, index) => (index <= 12 ? 2 : 0),
@@ -55,7 +55,7 @@ const world = (members: readonly PredicateMember[]): PredicateWorld => ({
   logged: (m, line) => m === 2 && (line === 43 || line === 'slow'),
   changed: (_, subject) => subject === 'etcd-2',
 });
-const HEALTHY = world([member(1, { role: 'leader' }), member(2), member(3)]);
+const HEALTHY = sim([member(1, { role: 'leader' }), member(2), member(3)]);
 const holds = (text: string, w = HEALTHY): boolean => {
   const p = parsePredicate(text, NAMES);
   if (p.type === 'error') throw new Error(`${text}: ${p.message}`);
@@ -160,17 +160,17 @@ describe('predicates', () => {
 
   test('leader needs a live member and a majority that follows it in its term', () => {
     const lead = member(1, { role: 'leader' });
-    expect(holds('leader', world([lead, member(2), member(3, {}, { alive: false })]))).toBe(true);
-    expect(holds('leader', world([lead, member(2, { term: 3 }), member(3, { lead: nodeId(0n) })]))).toBe(false);
-    expect(holds('leader', world([{ ...lead, alive: false }, member(2), member(3)]))).toBe(false);
-    expect(holds('leader', world([{ ...lead, frozen: true }, member(2), member(3)]))).toBe(false);
-    expect(holds('leader', world([lead, member(2, {}, { alive: false }), member(3, {}, { alive: false })]))).toBe(false);
+    expect(holds('leader', sim([lead, member(2), member(3, {}, { alive: false })]))).toBe(true);
+    expect(holds('leader', sim([lead, member(2, { term: 3 }), member(3, { lead: nodeId(0n) })]))).toBe(false);
+    expect(holds('leader', sim([{ ...lead, alive: false }, member(2), member(3)]))).toBe(false);
+    expect(holds('leader', sim([{ ...lead, frozen: true }, member(2), member(3)]))).toBe(false);
+    expect(holds('leader', sim([lead, member(2, {}, { alive: false }), member(3, {}, { alive: false })]))).toBe(false);
   });
   test('only live members count, and none is not all', () => {
-    const one = world([member(1, { role: 'leader' }), member(2, { commit: 0 }, { alive: false }), member(3)]);
+    const one = sim([member(1, { role: 'leader' }), member(2, { commit: 0 }, { alive: false }), member(3)]);
     expect(holds('commit >= 11 on all', one)).toBe(true);
     expect(holds('commit >= 0 on etcd-2', one)).toBe(false);
-    expect(holds('commit >= 0 on all', world([member(1, {}, { alive: false })]))).toBe(false);
+    expect(holds('commit >= 0 on all', sim([member(1, {}, { alive: false })]))).toBe(false);
     expect(holds('dead etcd-2 and not alive all', one)).toBe(true);
   });
   test('references', () => {
@@ -227,13 +227,13 @@ describe('predicates', () => {
 
 test('a majority is one of the voters: who was removed, or never votes, does not count', () => {
   const two = [nodeId(1n), nodeId(2n)];
-  const shrunk = world([
+  const shrunk = sim([
     member(1, { role: 'leader', voters: two, applied: 20 }),
     member(2, { voters: two, applied: 20 }),
     member(3, {}, { alive: false }),
     member(4, { learner: true, voters: two, applied: 20 }),
   ]);
   expect(holds('applied >= 20 on majority', shrunk)).toBe(true);
-  const behind = world([member(1, { role: 'leader', applied: 20 }), member(2), member(3), member(4, { learner: true, applied: 20 })]);
+  const behind = sim([member(1, { role: 'leader', applied: 20 }), member(2), member(3), member(4, { learner: true, applied: 20 })]);
   expect(holds('applied >= 20 on majority', behind)).toBe(false);
 });

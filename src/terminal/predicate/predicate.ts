@@ -46,7 +46,7 @@ export type NumberQuantity = (typeof NUMBER_QUANTITIES)[number];
 export const ROLES = ['follower', 'pre-candidate', 'candidate', 'leader', 'learner'] as const;
 export type RoleName = (typeof ROLES)[number];
 export const OUTCOMES = ['running', 'ok', 'failed', 'unknown'] as const;
-export type Outcome = (typeof OUTCOMES)[number];
+export type JobStatus = (typeof OUTCOMES)[number];
 
 /** Which live members a statement is about; a name or number of a member otherwise. */
 export type Scope = { readonly type: 'any' | 'all' | 'majority' } | { readonly type: 'node'; readonly node: string };
@@ -88,9 +88,9 @@ export type Predicate =
   /** `id` in lower-case hex. */
   | { readonly type: 'lease'; readonly id: string; readonly scope: Scope }
   /** `process` is a name, or `any`. */
-  | { readonly type: 'outcome'; readonly process: string; readonly outcome: Outcome; readonly equal: boolean }
+  | { readonly type: 'outcome'; readonly process: string; readonly outcome: JobStatus; readonly equal: boolean }
   /** How many ended so (or run). */
-  | { readonly type: 'outcomes'; readonly outcome: Outcome; readonly comparison: Comparison; readonly value: number }
+  | { readonly type: 'outcomes'; readonly outcome: JobStatus; readonly comparison: Comparison; readonly value: number }
   /** Live members in the role of a leader, whether anybody follows them or not. */
   | { readonly type: 'leaders'; readonly comparison: Comparison; readonly value: number }
   /** The lease of a key, lower-case hex; `none`: it has none, or there is no such key. */
@@ -120,4 +120,4 @@ export type Changing =
   | { readonly type: 'number'; readonly quantity: NumberQuantity }
   | { readonly type: 'key' | 'lease-of' | 'owner' | 'metric'; readonly key: string }
   | { readonly type: 'alarm' }
-  | { readonly type: 'outcomes'; readonly outcome: Outcome };
+  | { readonly type: 'outcomes'; readonly outcome: JobStatus };

@@ -3,7 +3,7 @@
  * beyond is added where tutorials use it.
  */
 
-import { CommandProblem, EndingProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError, EndingProblem } from '#terminal/shell/command-problem.ts';
 import type { Command, CommandNode, CompoundCommand, CompoundList, ParsedScript, PipelineNode, Statement } from 'unbash';
 import { takeSignals } from '#terminal/shell/commands/traps.ts';
 import type { Word } from '#terminal/text/lexer.ts';
@@ -12,7 +12,7 @@ import type { ShellHost } from '#terminal/shell/host.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import { jobLine, JOBS_MAX } from '#terminal/shell/jobs.ts';
 import { arithmetic, expandOne, expandPattern, expandWords, specialValue } from '#terminal/shell/words/expand.ts';
-import { complain, type Frame, print } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext, print } from '#terminal/shell/frame.ts';
 import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/leave.ts';
 import { matchesPattern, patternFlags } from '#terminal/shell/words/pattern.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
@@ -34,8 +34,8 @@ const SYNTAX = 2;
 const CAPTURE_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Runs a whole text in a shell; gives its exit code. What leaves the shell (`exit`) ends only the text. */
-export function* runText<W>(text: string, state: Frame<W>['state'], streams: Streams, name: string): Task<number, W> {
-  const frame: Frame<W> = { state, streams, source: text, substitute, stream, command: runWords, script: runScriptText };
+export function* runText<W>(text: string, state: ExecContext<W>['state'], streams: Streams, name: string): Task<number, W> {
+  const frame: ExecContext<W> = { state, streams, source: text, substitute, stream, command: runWords, script: runScriptText };
   try {
     return yield* runScriptText(text, frame, name);
   } catch (error) {
@@ -46,14 +46,14 @@ export function* runText<W>(text: string, state: Frame<W>['state'], streams: Str
   }
 }
 
-function* runScriptText<W>(text: string, frame: Frame<W>, name: string): Task<number, W> {
+function* runScriptText<W>(text: string, frame: ExecContext<W>, name: string): Task<number, W> {
   const { play } = frame.state.shared.host;
   const words = play === undefined ? undefined : playWords(text, (word) => specialValue(frame, word));
   if (play !== undefined && words !== undefined) return yield* playDirectly(words, play, frame);
   const parsed = parseShell(text);
   if (parsed.type !== 'ok') {
     yield* runScriptText(linesBefore(text, parsed.column), frame, name);
-    yield* complain(frame, `${name}: syntax error: ${parsed.message} (at ${parsed.column})\n`);
+    yield* printError(frame, `${name}: syntax error: ${parsed.message} (at ${parsed.column})\n`);
     frame.state.status = SYNTAX;
     return SYNTAX;
   }
@@ -63,19 +63,19 @@ function* runScriptText<W>(text: string, frame: Frame<W>, name: string): Task<nu
 function* playDirectly<W>(
   words: readonly Word[] | SyntaxProblem,
   play: NonNullable<ShellHost<W>['play']>,
-  frame: Frame<W>,
+  frame: ExecContext<W>,
 ): Task<number, W> {
   if ('type' in words) {
-    yield* complain(frame, `${words.message} (at ${words.column})\n`);
+    yield* printError(frame, `${words.message} (at ${words.column})\n`);
     return SYNTAX;
   }
   return yield* play(words, frame.streams);
 }
 
 /** One level deeper, so that what calls itself ends. */
-function* deeper<T, W>(frame: Frame<W>, run: () => Task<T, W>): Task<T, W> {
+function* deeper<T, W>(frame: ExecContext<W>, run: () => Task<T, W>): Task<T, W> {
   const { state } = frame;
-  if (state.depth >= DEPTH_MAX) throw new CommandProblem(`more than ${DEPTH_MAX} calls within each other`);
+  if (state.depth >= DEPTH_MAX) throw new CommandError(`more than ${DEPTH_MAX} calls within each other`);
   state.depth++;
   try {
     return yield* run();
@@ -94,29 +94,29 @@ function inputOnly({ commands }: ParsedScript): Command['redirects'] | undefined
   return isInput && redirects[0]?.type === 'Redirect' && redirects[0].operator === '<' ? redirects : undefined;
 }
 
-function* printInput<W>(redirects: Command['redirects'], frame: Frame<W>): Task<number, W> {
+function* printInput<W>(redirects: Command['redirects'], frame: ExecContext<W>): Task<number, W> {
   const { streams } = yield* openRedirects(redirects, frame);
   yield* print(frame, yield* readAll(streams.stdin));
   return 0;
 }
 
-function* substitute<W>(script: ParsedScript, frame: Frame<W>): Task<string, W> {
+function* substitute<W>(script: ParsedScript, frame: ExecContext<W>): Task<string, W> {
   const parts: Bytes[] = [];
   let bytes = 0;
   const write = (data: Bytes): void => {
     bytes += data.length;
-    if (bytes > CAPTURE_BYTES_MAX) throw new CommandProblem('$(…) printed too much');
+    if (bytes > CAPTURE_BYTES_MAX) throw new CommandError('$(…) printed too much');
     parts.push(data);
   };
   const state = fork(frame.state);
   if (!state.options.has('inherit_errexit')) state.options.delete('e');
   const streams: Streams = { ...frame.streams, stdout: { type: 'direct', write, terminal: false } };
-  const inner: Frame<W> = { ...frame, state, streams, source: script.source ?? frame.source };
+  const inner: ExecContext<W> = { ...frame, state, streams, source: script.source ?? frame.source };
   const redirects = inputOnly(script);
-  const run = (f: Frame<W>): Task<number, W> =>
+  const run = (f: ExecContext<W>): Task<number, W> =>
     redirects === undefined ? runStatements(script.commands, f) : guarded(f, (g) => printInput(redirects, g));
   const [error] = script.errors ?? [];
-  if (error !== undefined) throw new CommandProblem(`syntax error in $(…): ${error.message}`, SYNTAX);
+  if (error !== undefined) throw new CommandError(`syntax error in $(…): ${error.message}`, SYNTAX);
   frame.state.status = yield* deeper(inner, () => subshellWithTrap(inner, run));
   frame.state.substitutions++;
   return textOfBytes(concatBytes(parts)).replace(/(?<!\n)\n+$/, '');
@@ -125,13 +125,13 @@ function* substitute<W>(script: ParsedScript, frame: Frame<W>): Task<string, W> 
 /** The greatest number of a file descriptor, as bash counts them down. */
 const DESCRIPTOR_MAX = 63;
 
-function stream<W>(script: ParsedScript, frame: Frame<W>, reads: boolean): string {
+function stream<W>(script: ParsedScript, frame: ExecContext<W>, reads: boolean): string {
   const { shared, open, group } = frame.state;
-  if (open.size >= DESCRIPTOR_MAX || shared.scheduler.isFull) throw new CommandProblem('too many files are open');
+  if (open.size >= DESCRIPTOR_MAX || shared.scheduler.isFull) throw new CommandError('too many files are open');
   const pipe = new Pipe();
   const writing: Streams = { ...frame.streams, stdin: Pipe.of(EMPTY_BYTES), typed: false, stdout: { type: 'pipe', pipe } };
   const streams = reads ? { ...frame.streams, stdin: pipe, typed: false } : writing;
-  const inner: Frame<W> = { ...frame, state: fork(frame.state), streams, source: script.source ?? frame.source };
+  const inner: ExecContext<W> = { ...frame, state: fork(frame.state), streams, source: script.source ?? frame.source };
   let number = DESCRIPTOR_MAX;
   while (open.has(`/dev/fd/${number}`)) number--;
   open.set(`/dev/fd/${number}`, pipe);
@@ -141,7 +141,7 @@ function stream<W>(script: ParsedScript, frame: Frame<W>, reads: boolean): strin
   return `/dev/fd/${number}`;
 }
 
-function* runStatements<W>(statements: readonly Statement[], given: Frame<W>): Task<number, W> {
+function* runStatements<W>(statements: readonly Statement[], given: ExecContext<W>): Task<number, W> {
   let code = 0;
   for (const statement of statements) {
     const frame = withLasting(given);
@@ -157,7 +157,7 @@ const LISTS: ReadonlySet<string> = new Set(['If', 'For', 'ArithmeticFor', 'While
 const innerType = (node: PipelineNode): string => (node.type === 'Redirected' ? node.command.type : node.type);
 
 /** What failed, and was no condition, runs the trap for it and ends a script with `set -e`. */
-function* watched<W>(node: PipelineNode, frame: Frame<W>): Task<number, W> {
+function* watched<W>(node: PipelineNode, frame: ExecContext<W>): Task<number, W> {
   const { state } = frame;
   const at = { source: frame.source, pos: node.pos, end: node.end };
   if (state.conditions === 0) state.at = at;
@@ -175,7 +175,7 @@ function* watched<W>(node: PipelineNode, frame: Frame<W>): Task<number, W> {
 }
 
 /** `set -e` has nothing against what fails here. */
-function* asCondition<W>({ state }: Frame<W>, run: () => Task<number, W>): Task<number, W> {
+function* asCondition<W>({ state }: ExecContext<W>, run: () => Task<number, W>): Task<number, W> {
   state.conditions++;
   try {
     return yield* run();
@@ -184,10 +184,10 @@ function* asCondition<W>({ state }: Frame<W>, run: () => Task<number, W>): Task<
   }
 }
 
-const runList = <W>(list: CompoundList, frame: Frame<W>): Task<number, W> => runStatements(list.commands, frame);
+const runList = <W>(list: CompoundList, frame: ExecContext<W>): Task<number, W> => runStatements(list.commands, frame);
 
 /** A program in the background is a process of its own: it may end as it likes when it gets a signal. */
-function* asProcess<W>({ command }: Statement, frame: Frame<W>): Task<number, W> {
+function* asProcess<W>({ command }: Statement, frame: ExecContext<W>): Task<number, W> {
   try {
     return yield* runNode(command, frame);
   } catch (error) {
@@ -197,14 +197,14 @@ function* asProcess<W>({ command }: Statement, frame: Frame<W>): Task<number, W>
   }
 }
 
-function* inBackground<W>(statement: Statement, frame: Frame<W>): Task<number, W> {
+function* inBackground<W>(statement: Statement, frame: ExecContext<W>): Task<number, W> {
   const { shared } = frame.state;
-  if (shared.jobs.isFull || shared.scheduler.isFull) throw new CommandProblem(`at most ${JOBS_MAX} jobs run at a time`);
+  if (shared.jobs.isFull || shared.scheduler.isFull) throw new CommandError(`at most ${JOBS_MAX} jobs run at a time`);
   const group = shared.scheduler.newGroup('job');
   const text = frame.source.slice(statement.pos, statement.end).trimEnd().replace(/&$/, '').trimEnd();
   const state = fork(frame.state, group);
   if (statement.command.type === 'Command') state.traps.clear(); // a program is no subshell, which would inherit ERR
-  const inner: Frame<W> = { ...frame, state, streams: { ...frame.streams, stdin: Pipe.of(new Uint8Array(0)), typed: false } };
+  const inner: ExecContext<W> = { ...frame, state, streams: { ...frame.streams, stdin: Pipe.of(new Uint8Array(0)), typed: false } };
   const job = shared.jobs.add(
     text,
     frame.state,
@@ -215,11 +215,11 @@ function* inBackground<W>(statement: Statement, frame: Frame<W>): Task<number, W
     ),
   );
   frame.state.lastJob = job.pid;
-  if (shared.interactive) yield* complain(frame, `[${job.number}] ${job.pid}\n`);
+  if (shared.interactive) yield* printError(frame, `[${job.number}] ${job.pid}\n`);
   return 0;
 }
 
-function* runNode<W>(node: Statement['command'], frame: Frame<W>): Task<number, W> {
+function* runNode<W>(node: Statement['command'], frame: ExecContext<W>): Task<number, W> {
   if (node.type !== 'AndOr') return yield* watched(node, frame);
   let code = 0;
   for (const [i, part] of node.commands.entries()) {
@@ -231,7 +231,7 @@ function* runNode<W>(node: Statement['command'], frame: Frame<W>): Task<number, 
   return code;
 }
 
-function* runPipeline<W>(node: PipelineNode, frame: Frame<W>): Task<number, W> {
+function* runPipeline<W>(node: PipelineNode, frame: ExecContext<W>): Task<number, W> {
   if (node.type !== 'Pipeline') return yield* runAlone(node, frame);
   const { host } = frame.state.shared;
   const begun = host.now();
@@ -244,18 +244,18 @@ function* runPipeline<W>(node: PipelineNode, frame: Frame<W>): Task<number, W> {
         : yield* runPiped(node.commands, node.operators, frame, (command, stage) => runStage(command, stage, frame));
   yield* takeSignals(frame);
   if (node.prefixes.some((p) => p.type === 'Time'))
-    yield* complain(frame, timeReport(host.now() - begun, variable(frame.state, 'TIMEFORMAT')));
+    yield* printError(frame, timeReport(host.now() - begun, variable(frame.state, 'TIMEFORMAT')));
   return node.prefixes.filter((p) => p.type === 'Negation').length % 2 === 1 ? (code === 0 ? 1 : 0) : code;
 }
 
 /** With `lastpipe` the last stage is the shell itself, whose traps wait for its own end. */
-function runStage<W>(command: CommandNode, stage: Frame<W>, { state }: Frame<W>): Task<number, W> {
+function runStage<W>(command: CommandNode, stage: ExecContext<W>, { state }: ExecContext<W>): Task<number, W> {
   const run = (): Task<number, W> => runCommand(command, stage);
   return guarded(stage, stage.state === state ? run : () => subshellWithTrap(stage, run));
 }
 
 /** With the streams that an `exec` before has left. */
-function withLasting<W>(frame: Frame<W>): Frame<W> {
+function withLasting<W>(frame: ExecContext<W>): ExecContext<W> {
   const { lasting } = frame.state;
   let { streams } = frame;
   for (let next = lasting.get(streams); next !== undefined; next = lasting.get(streams)) streams = next;
@@ -263,7 +263,7 @@ function withLasting<W>(frame: Frame<W>): Frame<W> {
 }
 
 /** A command that is a pipeline by itself. */
-function* runAlone<W>(node: CommandNode, frame: Frame<W>): Task<number, W> {
+function* runAlone<W>(node: CommandNode, frame: ExecContext<W>): Task<number, W> {
   const code = yield* runCommand(node, frame);
   frame.state.pipeStatus = undefined;
   yield* takeSignals(frame);
@@ -278,7 +278,7 @@ function timeReport(micros: number, form = '\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS'
   });
 }
 
-function* runCommand<W>(node: CommandNode, frame: Frame<W>): Task<number, W> {
+function* runCommand<W>(node: CommandNode, frame: ExecContext<W>): Task<number, W> {
   if (frame.state.group.interrupted !== undefined) throw new Interrupted(frame.state.group.interrupted);
   try {
     return yield* runUnguarded(node, frame);
@@ -290,7 +290,7 @@ function* runCommand<W>(node: CommandNode, frame: Frame<W>): Task<number, W> {
   }
 }
 
-function* runUnguarded<W>(node: CommandNode, frame: Frame<W>): Task<number, W> {
+function* runUnguarded<W>(node: CommandNode, frame: ExecContext<W>): Task<number, W> {
   switch (node.type) {
     case 'Command':
       return yield* runSimple(node, frame, callFunction);
@@ -307,13 +307,13 @@ function* runUnguarded<W>(node: CommandNode, frame: Frame<W>): Task<number, W> {
       }
     }
     case 'Coproc':
-      throw new CommandProblem('coproc is not supported here');
+      throw new CommandError('coproc is not supported here');
     default:
       return yield* runCompound(node, frame);
   }
 }
 
-function* runBody<W>({ node: { body }, source }: ShellFunction, frame: Frame<W>): Task<number, W> {
+function* runBody<W>({ node: { body }, source }: ShellFunction, frame: ExecContext<W>): Task<number, W> {
   try {
     return yield* body.type === 'CompoundList' ? runList(body, { ...frame, source }) : runCommand(body, { ...frame, source });
   } catch (error) {
@@ -322,7 +322,7 @@ function* runBody<W>({ node: { body }, source }: ShellFunction, frame: Frame<W>)
   }
 }
 
-function* callFunction<W>(name: string, args: readonly string[], frame: Frame<W>): Task<number, W> {
+function* callFunction<W>(name: string, args: readonly string[], frame: ExecContext<W>): Task<number, W> {
   const found = frame.state.functions.get(name);
   if (found === undefined) return 127;
   const { state } = frame;
@@ -346,11 +346,11 @@ function* callFunction<W>(name: string, args: readonly string[], frame: Frame<W>
   }
 }
 
-function* runWords<W>(argv: readonly string[], frame: Frame<W>, env: Readonly<Record<string, string>> = {}): Task<number, W> {
+function* runWords<W>(argv: readonly string[], frame: ExecContext<W>, env: Readonly<Record<string, string>> = {}): Task<number, W> {
   return yield* deeper(frame, () => runSimple({ argv, env }, frame, callFunction));
 }
 
-function* runCompound<W>(node: CompoundCommand, frame: Frame<W>): Task<number, W> {
+function* runCompound<W>(node: CompoundCommand, frame: ExecContext<W>): Task<number, W> {
   switch (node.type) {
     case 'If':
       if ((yield* runCondition(node.clause, frame)) === 0) return yield* runList(node.then, frame);
@@ -409,9 +409,9 @@ function* runCompound<W>(node: CompoundCommand, frame: Frame<W>): Task<number, W
   }
 }
 
-const runCondition = <W>(list: CompoundList, frame: Frame<W>): Task<number, W> => asCondition(frame, () => runList(list, frame));
+const runCondition = <W>(list: CompoundList, frame: ExecContext<W>): Task<number, W> => asCondition(frame, () => runList(list, frame));
 
-function* runCase<W>(node: Extract<CompoundCommand, { readonly type: 'Case' }>, frame: Frame<W>): Task<number, W> {
+function* runCase<W>(node: Extract<CompoundCommand, { readonly type: 'Case' }>, frame: ExecContext<W>): Task<number, W> {
   const word = yield* expandOne(frame, node.word);
   let code = 0;
   let falls = false;
@@ -428,7 +428,7 @@ function* runCase<W>(node: Extract<CompoundCommand, { readonly type: 'Case' }>, 
 }
 
 /** Says which jobs ended since it was said last. */
-export function* announceJobs<W>(frame: Pick<Frame<W>, 'state' | 'streams'>): Task<void, W> {
-  const full: Frame<W> = { ...frame, source: '', substitute, stream, command: runWords, script: runScriptText };
+export function* announceJobs<W>(frame: Pick<ExecContext<W>, 'state' | 'streams'>): Task<void, W> {
+  const full: ExecContext<W> = { ...frame, source: '', substitute, stream, command: runWords, script: runScriptText };
   for (const job of frame.state.shared.jobs.takeEnded()) yield* print(full, jobLine(job, true));
 }

@@ -1,13 +1,13 @@
 /** `for`, `while`, `until` and `select`: rounds, `break` and `continue`, and what a round costs. */
 
-import { complain, print, type Frame } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
 import { BreakLoop } from '#terminal/shell/leave.ts';
 import { setVariable, variable } from '#terminal/shell/state.ts';
 import { readLine } from '#terminal/shell/streams.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 
 /** Rounds of a loop. @param next whether there is another round */
-export function* loop<W>(frame: Frame<W>, body: () => Task<number, W>, next: () => Task<boolean, W>): Task<number, W> {
+export function* loop<W>(frame: ExecContext<W>, body: () => Task<number, W>, next: () => Task<boolean, W>): Task<number, W> {
   frame.state.loops++;
   try {
     let code = 0;
@@ -29,13 +29,13 @@ export function* loop<W>(frame: Frame<W>, body: () => Task<number, W>, next: () 
 }
 
 /** A round for each answer to a menu, which an empty answer shows again. */
-export function* select<W>(frame: Frame<W>, name: string, words: readonly string[], body: () => Task<number, W>): Task<number, W> {
+export function* select<W>(frame: ExecContext<W>, name: string, words: readonly string[], body: () => Task<number, W>): Task<number, W> {
   const menu = words.map((word, i) => `${i + 1}) ${word}\n`).join('');
   let answer: string | undefined = '';
   if (words.length === 0) return 0;
   const code = yield* loop(frame, body, function* () {
     do {
-      yield* complain(frame, (answer === '' ? menu : '') + (variable(frame.state, 'PS3') ?? '#? '));
+      yield* printError(frame, (answer === '' ? menu : '') + (variable(frame.state, 'PS3') ?? '#? '));
       answer = (yield* readLine(frame.streams.stdin))?.text;
     } while (answer === '');
     if (answer === undefined) return false;
@@ -53,7 +53,7 @@ const ROUNDS_MAX = 100;
 const ROUND_MICROS = 1000;
 
 /** One round of something that may have no end. */
-export function* spend<W>(frame: Frame<W>): Task<void, W> {
+export function* spend<W>(frame: ExecContext<W>): Task<void, W> {
   const { shared, group } = frame.state;
   if (group.interrupted !== undefined) throw new Interrupted(group.interrupted);
   const now = shared.host.now();

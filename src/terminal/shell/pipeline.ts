@@ -1,7 +1,7 @@
 /** `a | b | c`. */
 
 import type { CommandNode } from 'unbash';
-import { complain, type Frame } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext } from '#terminal/shell/frame.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { fork } from '#terminal/shell/state.ts';
 import type { Streams } from '#terminal/shell/streams.ts';
@@ -17,11 +17,11 @@ const COMMANDS_MAX = 5000;
 export function* runPiped<W>(
   commands: readonly CommandNode[],
   operators: readonly string[],
-  frame: Frame<W>,
-  run: (command: CommandNode, frame: Frame<W>) => Task<number, W>,
+  frame: ExecContext<W>,
+  run: (command: CommandNode, frame: ExecContext<W>) => Task<number, W>,
 ): Task<number, W> {
   if (commands.length > COMMANDS_MAX) {
-    yield* complain(frame, `bash: a pipeline can have at most ${COMMANDS_MAX} commands\n`);
+    yield* printError(frame, `bash: a pipeline can have at most ${COMMANDS_MAX} commands\n`);
     return 1;
   }
   const { shared, group } = frame.state;
@@ -39,7 +39,11 @@ export function* runPiped<W>(
       stderr: operators[i] === '|&' ? out : frame.streams.stderr,
       more: frame.streams.more ?? new Map(),
     };
-    const stage: Frame<W> = { ...frame, state: last && frame.state.options.has('lastpipe') ? frame.state : fork(frame.state), streams };
+    const stage: ExecContext<W> = {
+      ...frame,
+      state: last && frame.state.options.has('lastpipe') ? frame.state : fork(frame.state),
+      streams,
+    };
     const mine = i === 0 ? undefined : stdin;
     tasks.push(shared.scheduler.spawn(pipeStage(run(command, stage), mine, last ? undefined : pipe), group));
     stdin = pipe;

@@ -1,14 +1,14 @@
 /** How a command ends that cannot go on: what is said of it, and its exit code. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { withTraps } from '#terminal/shell/commands/traps.ts';
-import { complain, type Frame } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext } from '#terminal/shell/frame.ts';
 import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/leave.ts';
 import { WriteFailed } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 
 /** What leaves a subshell ends it and no more. */
-function* subshell<W>(frame: Frame<W>, run: (frame: Frame<W>) => Task<number, W>): Task<number, W> {
+function* subshell<W>(frame: ExecContext<W>, run: (frame: ExecContext<W>) => Task<number, W>): Task<number, W> {
   try {
     return yield* run(frame);
   } catch (error) {
@@ -19,11 +19,11 @@ function* subshell<W>(frame: Frame<W>, run: (frame: Frame<W>) => Task<number, W>
 }
 
 /** At its end runs what it has trapped for that. */
-export const subshellWithTrap = <W>(frame: Frame<W>, run: (frame: Frame<W>) => Task<number, W>): Task<number, W> =>
+export const subshellWithTrap = <W>(frame: ExecContext<W>, run: (frame: ExecContext<W>) => Task<number, W>): Task<number, W> =>
   subshell(frame, () => withTraps(frame, () => subshell(frame, run)));
 
 /** A task of its own: what goes wrong in it is said and becomes its exit code. */
-export function* guarded<W>(frame: Frame<W>, run: (frame: Frame<W>) => Task<number, W>): Task<number, W> {
+export function* guarded<W>(frame: ExecContext<W>, run: (frame: ExecContext<W>) => Task<number, W>): Task<number, W> {
   try {
     return yield* subshell(frame, run);
   } catch (error) {
@@ -32,12 +32,12 @@ export function* guarded<W>(frame: Frame<W>, run: (frame: Frame<W>) => Task<numb
 }
 
 /** What a command that cannot go on says; anything else goes up. */
-export function* afterProblem<W>(error: unknown, frame: Frame<W>): Task<number, W> {
+export function* afterProblem<W>(error: unknown, frame: ExecContext<W>): Task<number, W> {
   if (error instanceof WriteFailed) {
-    yield* complain(frame, `sh: ${error.message}\n`);
+    yield* printError(frame, `sh: ${error.message}\n`);
     return 1;
   }
-  if (!(error instanceof CommandProblem)) throw error;
-  yield* complain(frame, `sh: ${error.message}\n`);
+  if (!(error instanceof CommandError)) throw error;
+  yield* printError(frame, `sh: ${error.message}\n`);
   return error.code;
 }

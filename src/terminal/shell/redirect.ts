@@ -1,11 +1,11 @@
 /** Redirections: `<`, `>`, `>>`, `2>&1`, `&>`, here-documents and here-strings. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { HereDoc, Redirect, Redirection } from 'unbash';
 import { resolvePath } from '#terminal/file-request.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
 import { expandOne, expandParts, expandWords } from '#terminal/shell/words/expand.ts';
-import type { Frame } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/frame.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { connects, specialFile } from '#terminal/shell/special-files.ts';
 import { writeTo, type OpenFile, type Sink, type Streams } from '#terminal/shell/streams.ts';
@@ -27,9 +27,9 @@ const SAYS_AT_ONCE: ReadonlySet<string> = new Set(['echo', 'printf']);
  * Streams with redirections, in their order. A file of `>` is emptied before the command runs, as everywhere:
  * `sort f > f` finds nothing in it.
  * @param command its name, if there is one
- * @throws CommandProblem
+ * @throws CommandError
  */
-export function* openRedirects<W>(redirects: readonly Redirection[], frame: Frame<W>, command = ''): Task<Opened<W>, W> {
+export function* openRedirects<W>(redirects: readonly Redirection[], frame: ExecContext<W>, command = ''): Task<Opened<W>, W> {
   let { streams } = frame;
   const isAtOnce =
     frame.state.shared.isOfFirstRelease === true ||
@@ -59,7 +59,7 @@ export function* openRedirects<W>(redirects: readonly Redirection[], frame: Fram
 }
 
 /** Nobody writes to a `>(…)` any more: it says what it has to say. */
-export function* endFed<W>({ stdout, stderr }: Streams, { state, streams }: Pick<Frame<W>, 'state' | 'streams'>): Task<void, W> {
+export function* endFed<W>({ stdout, stderr }: Streams, { state, streams }: Pick<ExecContext<W>, 'state' | 'streams'>): Task<void, W> {
   const { fed } = state.shared;
   for (const sink of [stdout, stderr]) {
     const reader = sink.type === 'pipe' && sink !== streams.stdout && sink !== streams.stderr ? fed.get(sink.pipe) : undefined;
@@ -77,7 +77,7 @@ function withInput({ descriptor }: Redirection, streams: Streams, text: string):
     : { ...streams, stdin: input, typed: false };
 }
 
-function* hereDocument<W>(node: HereDoc, frame: Frame<W>): Task<string, W> {
+function* hereDocument<W>(node: HereDoc, frame: ExecContext<W>): Task<string, W> {
   const { body } = node;
   const untabbed = (text: string, isFirst: boolean): string =>
     node.operator === '<<-' ? text.replace(isFirst ? /^\t+/gm : /(?<=\n)\t+/g, '') : text;
@@ -86,10 +86,10 @@ function* hereDocument<W>(node: HereDoc, frame: Frame<W>): Task<string, W> {
   return yield* expandParts(frame, parts);
 }
 
-function* openOne<W>(redirect: Redirect, frame: Frame<W>, streams: Streams, files: OpenFile[], isAtOnce: boolean): Task<Streams, W> {
+function* openOne<W>(redirect: Redirect, frame: ExecContext<W>, streams: Streams, files: OpenFile[], isAtOnce: boolean): Task<Streams, W> {
   const { operator, descriptor } = redirect;
   const [name, ...more] = redirect.target === undefined ? [''] : yield* expandWords(frame, [redirect.target]);
-  if (name === undefined || more.length > 0) throw new CommandProblem(`${redirect.target?.text ?? ''}: ambiguous redirect`);
+  if (name === undefined || more.length > 0) throw new CommandError(`${redirect.target?.text ?? ''}: ambiguous redirect`);
   const number =
     descriptor === undefined || descriptor.type === 'FileDescriptor'
       ? descriptor?.value
@@ -102,7 +102,7 @@ function* openOne<W>(redirect: Redirect, frame: Frame<W>, streams: Streams, file
     if (name === '-')
       return (number ?? 0) === 0 ? { ...streams, stdin: Pipe.of(EMPTY_BYTES), typed: false } : withMore(streams, number ?? 0, undefined);
     const input = name === '0' ? streams.stdin : streams.more?.get(Number(name));
-    if (!(input instanceof Pipe)) throw new CommandProblem(`${name}: Bad file descriptor`);
+    if (!(input instanceof Pipe)) throw new CommandError(`${name}: Bad file descriptor`);
     if ((number ?? 0) > 0) return withMore(streams, number ?? 0, input);
     return name === '0' ? streams : { ...streams, stdin: input, typed: false };
   }
@@ -116,12 +116,12 @@ function* openOne<W>(redirect: Redirect, frame: Frame<W>, streams: Streams, file
           : name === '-'
             ? ({ type: 'nothing' } as const)
             : streams.more?.get(Number(name));
-    if (source === undefined || source instanceof Pipe) throw new CommandProblem(`${name}: Bad file descriptor`);
+    if (source === undefined || source instanceof Pipe) throw new CommandError(`${name}: Bad file descriptor`);
     return put(streams, number ?? 1, source);
   }
   const sink = yield* openOutput(name, operator === '>>' || operator === '&>>', frame);
   if (frame.state.options.has('C') && sink.type === 'file' && sink.file.exists && (operator === '>' || operator === '&>'))
-    throw new CommandProblem(`${name}: cannot overwrite existing file`);
+    throw new CommandError(`${name}: cannot overwrite existing file`);
   if (sink.type === 'file') {
     if (!isAtOnce) yield* empty(sink.file, frame);
     files.push(sink.file);
@@ -132,7 +132,7 @@ function* openOne<W>(redirect: Redirect, frame: Frame<W>, streams: Streams, file
 }
 
 /** `{name}>`: a free number from 10 on goes into the variable; to close, it is taken from there. */
-function namedNumber<W>(name: string, closes: boolean, { state }: Frame<W>, { more }: Streams): number {
+function namedNumber<W>(name: string, closes: boolean, { state }: ExecContext<W>, { more }: Streams): number {
   if (!closes) setVariable(state, name, String(Math.max(9, ...(more?.keys() ?? [])) + 1));
   return Number(variable(state, name));
 }
@@ -151,28 +151,28 @@ function withMore(streams: Streams, number: number, to: Sink | Pipe | undefined)
   return { ...streams, more };
 }
 
-function* openInput<W>(name: string, frame: Frame<W>): Task<Pipe, W> {
+function* openInput<W>(name: string, frame: ExecContext<W>): Task<Pipe, W> {
   const special = specialFile(name, frame);
   if (special !== undefined) return special;
   if (yield* connects(frame, name)) return Pipe.of(EMPTY_BYTES);
-  if (name === '') throw new CommandProblem('a file is missing');
+  if (name === '') throw new CommandError('a file is missing');
   const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(name, frame.state.cwd) });
   if (answer.type === 'data') return Pipe.of(answer.data);
-  throw new CommandProblem(`${name}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`);
+  throw new CommandError(`${name}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`);
 }
 
-function* openOutput<W>(name: string, append: boolean, frame: Frame<W>): Task<Sink, W> {
+function* openOutput<W>(name: string, append: boolean, frame: ExecContext<W>): Task<Sink, W> {
   if (name === '/dev/null' || (yield* connects(frame, name))) return { type: 'nothing' };
   if (/^\/dev\/(?:stdout|tty|fd\/1)$/.test(name)) return frame.streams.stdout;
   if (name === '/dev/stderr' || name === '/dev/fd/2') return frame.streams.stderr;
   const pipe = frame.state.open.get(name);
   if (pipe !== undefined && frame.state.shared.fed.has(pipe)) return { type: 'pipe', pipe };
-  if (name === '') throw new CommandProblem('a file is missing');
+  if (name === '') throw new CommandError('a file is missing');
   return { type: 'file', file: yield* openFile(name, append, frame) };
 }
 
 /** Where a tool writes to a name, as `>` or `>>` would. */
-export function* openSink<W>(name: string, append: boolean, frame: Frame<W>): Task<Sink, W> {
+export function* openSink<W>(name: string, append: boolean, frame: ExecContext<W>): Task<Sink, W> {
   if (frame.state.shared.isOfFirstRelease === true && !name.startsWith('/dev/')) {
     const isThere = yield* exists(frame, name);
     return { type: 'file', file: { path: resolvePath(name, frame.state.cwd), name, exists: isThere, fresh: !(append && isThere) } };
@@ -182,25 +182,25 @@ export function* openSink<W>(name: string, append: boolean, frame: Frame<W>): Ta
   return sink;
 }
 
-/** A file to be written; nothing is changed yet. @throws CommandProblem */
-export function* openFile<W>(name: string, append: boolean, frame: Frame<W>): Task<OpenFile, W> {
+/** A file to be written; nothing is changed yet. @throws CommandError */
+export function* openFile<W>(name: string, append: boolean, frame: ExecContext<W>): Task<OpenFile, W> {
   const path = resolvePath(name, frame.state.cwd);
   const answer = yield* frame.state.shared.host.file({ type: 'list', path });
-  if (answer.type === 'names' && answer.folder) throw new CommandProblem(`${name}: Is a directory`);
+  if (answer.type === 'names' && answer.folder) throw new CommandError(`${name}: Is a directory`);
   const isThere = answer.type === 'names';
-  if (answer.type === 'error' && answer.code !== 'ENOENT') throw new CommandProblem(`${name}: ${sentence(answer.message)}`);
+  if (answer.type === 'error' && answer.code !== 'ENOENT') throw new CommandError(`${name}: ${sentence(answer.message)}`);
   if (!isThere) {
     const above = yield* frame.state.shared.host.file({ type: 'list', path: resolvePath('..', path) });
-    if (above.type === 'error') throw new CommandProblem(`${name}: ${sentence(above.message)}`);
+    if (above.type === 'error') throw new CommandError(`${name}: ${sentence(above.message)}`);
   }
   const isEmpty = isThere && (answer.entries[0]?.bytes ?? 0) === 0;
   return { path, name, exists: isThere, fresh: !(isThere && (append || isEmpty)) };
 }
 
-/** Makes the file, or takes away what is in it. @throws CommandProblem */
-export function* empty<W>(file: OpenFile, frame: Frame<W>): Task<void, W> {
+/** Makes the file, or takes away what is in it. @throws CommandError */
+export function* empty<W>(file: OpenFile, frame: ExecContext<W>): Task<void, W> {
   if (!file.fresh) return;
   file.fresh = false;
   const answer = yield* frame.state.shared.host.file({ type: 'write', path: file.path, data: EMPTY_BYTES, append: false });
-  if (answer.type === 'error') throw new CommandProblem(`${file.name}: ${sentence(answer.message)}`);
+  if (answer.type === 'error') throw new CommandError(`${file.name}: ${sentence(answer.message)}`);
 }

@@ -2,7 +2,7 @@
  * One simple command: its variables, words, redirections, and who runs it: a function, the shell itself, or a program.
  */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { Assignment, Command, Word } from 'unbash';
 import { runAlias } from '#terminal/shell/commands/aliases.ts';
 import { OwnHelp } from '#terminal/shell/commands/options.ts';
@@ -14,7 +14,7 @@ import { lex } from '#terminal/text/lexer.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import { findCommand, TOOLS } from '#terminal/shell/commands/command-table.ts';
 import { expandOne, expandWords, specialValue } from '#terminal/shell/words/expand.ts';
-import { complain, print, type Frame } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
 import { afterProblem } from '#terminal/shell/problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { openRedirects } from '#terminal/shell/redirect.ts';
@@ -30,9 +30,9 @@ export interface Ready {
   readonly env: Readonly<Record<string, string>>;
 }
 
-type CallFunction = <W>(name: string, args: readonly string[], frame: Frame<W>) => Task<number, W>;
+type CallFunction = <W>(name: string, args: readonly string[], frame: ExecContext<W>) => Task<number, W>;
 
-export function* runSimple<W>(command: Command | Ready, frame: Frame<W>, callFunction: CallFunction): Task<number, W> {
+export function* runSimple<W>(command: Command | Ready, frame: ExecContext<W>, callFunction: CallFunction): Task<number, W> {
   if (!('type' in command)) return yield* dispatch(command.argv, command.env, frame, callFunction);
   if (command.name?.text === 'play') return yield* runPlay(command, frame);
   const args = DECLARING.has(command.name?.text ?? '') ? yield* declareArrays(command, frame) : command.args;
@@ -63,7 +63,7 @@ export function* runSimple<W>(command: Command | Ready, frame: Frame<W>, callFun
       frame.state.lasting.set(frame.streams, opened.streams);
       return 0;
     }
-    if (frame.state.options.has('x')) yield* complain(frame, `+ ${argv.join(' ')}\n`);
+    if (frame.state.options.has('x')) yield* printError(frame, `+ ${argv.join(' ')}\n`);
     const [first = '', ...others] = argv;
     const alias = command.name?.text === first ? frame.state.aliases.get(first) : undefined;
     if (alias !== undefined) return yield* withVariables(inner, env, () => runAlias(first, alias, others, inner));
@@ -92,9 +92,9 @@ function assignmentParts(argument: Assignment): Word['parts'] {
  * `play link etcd-1 > etcd-2`: what follows is read by the command language's own lexer, so that `>` is a word where it
  * is one.
  */
-function* runPlay<W>(command: Command, frame: Frame<W>): Task<number, W> {
+function* runPlay<W>(command: Command, frame: ExecContext<W>): Task<number, W> {
   const { play } = frame.state.shared.host;
-  if (play === undefined) throw new CommandProblem('play: only the terminal can play the world');
+  if (play === undefined) throw new CommandError('play: only the terminal can play the world');
   const name = command.args[0] === undefined ? '' : yield* expandOne(frame, wordOfArgument(command.args[0]));
   const redirects = command.redirects.filter(
     (each) => each.type !== 'Redirect' || isRedirection(name, each.operator, each.target?.value ?? ''),
@@ -102,7 +102,7 @@ function* runPlay<W>(command: Command, frame: Frame<W>): Task<number, W> {
   const blanked = redirects.reduce((source, { pos, end }) => source.slice(0, pos).padEnd(end) + source.slice(end), frame.source);
   const text = blanked.slice(command.pos, command.end);
   const lexed = lex(text, (word) => specialValue(frame, word));
-  if (lexed.type === 'error') throw new CommandProblem(`${lexed.message} (at ${lexed.column})`, 2);
+  if (lexed.type === 'error') throw new CommandError(`${lexed.message} (at ${lexed.column})`, 2);
   const words = lexed.tokens.slice(1).map((t) => (t.type === 'word' ? t : ({ ...t, type: 'word', quoted: false } as const)));
   const argv = takesFiles(name) ? yield* expandWords(frame, command.args.map(wordOfArgument)) : undefined;
   const plain = argv?.map((w) => ({ type: 'word', text: w, column: 1, quoted: false }) as const);
@@ -120,11 +120,11 @@ const takesFiles = (name: string): boolean => ['script', 'load', 'status', 'help
 function* dispatch<W>(
   argv: readonly string[],
   env: Readonly<Record<string, string>>,
-  frame: Frame<W>,
+  frame: ExecContext<W>,
   callFunction: CallFunction,
 ): Task<number, W> {
   const [word = '', ...args] = argv;
-  if (word === '') throw new CommandProblem(': command not found', NOT_FOUND);
+  if (word === '') throw new CommandError(': command not found', NOT_FOUND);
   if (!frame.state.functions.has(word)) yield* takeExported(word, frame);
   if (frame.state.functions.has(word)) return yield* withVariables(frame, env, () => callFunction(word, args, frame));
   // `command NAME` passes over a function of that name, which may be the one that says so.
@@ -132,7 +132,11 @@ function* dispatch<W>(
   return yield* runCommand(isDirect ? args : argv, env, frame);
 }
 
-function* runCommand<W>([word = '', ...args]: readonly string[], env: Readonly<Record<string, string>>, frame: Frame<W>): Task<number, W> {
+function* runCommand<W>(
+  [word = '', ...args]: readonly string[],
+  env: Readonly<Record<string, string>>,
+  frame: ExecContext<W>,
+): Task<number, W> {
   const name = yield* nameOf(word, frame);
   if (name === undefined) return yield* runFile(word, args, frame, env);
   const own = findCommand(name);
@@ -141,7 +145,7 @@ function* runCommand<W>([word = '', ...args]: readonly string[], env: Readonly<R
 }
 
 /** A function that a shell above has handed down by `export -f`. */
-function* takeExported<W>(name: string, frame: Frame<W>): Task<void, W> {
+function* takeExported<W>(name: string, frame: ExecContext<W>): Task<void, W> {
   const text = frame.state.variables.get(exportedFunction(name))?.value;
   if (text !== undefined) yield* frame.script(text, frame, name);
 }
@@ -149,7 +153,7 @@ function* takeExported<W>(name: string, frame: Frame<W>): Task<void, W> {
 /**
  * What goes wrong in a command is said where its errors go; a tool that is no part of a real shell speaks for itself.
  */
-function* ownCommand<W>(own: ShellCommand, args: readonly string[], name: string, frame: Frame<W>): Task<number, W> {
+function* ownCommand<W>(own: ShellCommand, args: readonly string[], name: string, frame: ExecContext<W>): Task<number, W> {
   try {
     return yield* own(frame, args, name);
   } catch (error) {
@@ -157,15 +161,15 @@ function* ownCommand<W>(own: ShellCommand, args: readonly string[], name: string
       yield* print(frame, error.message);
       return 0;
     }
-    if (!(error instanceof CommandProblem) || !Object.hasOwn(TOOLS, name) || !error.message.startsWith(`${name}: `))
+    if (!(error instanceof CommandError) || !Object.hasOwn(TOOLS, name) || !error.message.startsWith(`${name}: `))
       return yield* afterProblem(error, frame);
-    yield* complain(frame, `${error.message}\n`);
+    yield* printError(frame, `${error.message}\n`);
     return error.code;
   }
 }
 
 /** A program's name without its folder; undefined for a script in a file. */
-function* nameOf<W>(word: string, frame: Frame<W>): Task<string | undefined, W> {
+function* nameOf<W>(word: string, frame: ExecContext<W>): Task<string | undefined, W> {
   const bare = word.replace(/\.exe$/, '');
   if (!word.includes('/')) return bare;
   const answer = yield* frame.state.shared.host.file({ type: 'list', path: resolvePath(word, frame.state.cwd) });
@@ -174,10 +178,10 @@ function* nameOf<W>(word: string, frame: Frame<W>): Task<string | undefined, W> 
 }
 
 /** `./start.sh`. */
-function* runFile<W>(word: string, args: readonly string[], frame: Frame<W>, env: Readonly<Record<string, string>>): Task<number, W> {
+function* runFile<W>(word: string, args: readonly string[], frame: ExecContext<W>, env: Readonly<Record<string, string>>): Task<number, W> {
   const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(word, frame.state.cwd) });
   if (answer.type !== 'data')
-    throw new CommandProblem(`${word}: ${answer.type === 'error' && answer.code === 'EISDIR' ? 'Is a directory' : 'cannot be run'}`, 126);
+    throw new CommandError(`${word}: ${answer.type === 'error' && answer.code === 'EISDIR' ? 'Is a directory' : 'cannot be run'}`, 126);
   const state = childShell(frame.state);
   state.args = args;
   state.name = word;
@@ -192,7 +196,7 @@ function* runFile<W>(word: string, args: readonly string[], frame: Frame<W>, env
   return yield* runScript(own, text, word);
 }
 
-function* withVariables<T, W>(frame: Frame<W>, env: Readonly<Record<string, string>>, run: () => Task<T, W>): Task<T, W> {
+function* withVariables<T, W>(frame: ExecContext<W>, env: Readonly<Record<string, string>>, run: () => Task<T, W>): Task<T, W> {
   const before = Object.keys(env).map((name) => [name, frame.state.variables.get(name)] as const);
   for (const [name, value] of Object.entries(env)) setVariable(frame.state, name, value, true);
   try {
@@ -205,7 +209,12 @@ function* withVariables<T, W>(frame: Frame<W>, env: Readonly<Record<string, stri
   }
 }
 
-function* runProgram<W>(name: string, args: readonly string[], env: Readonly<Record<string, string>>, frame: Frame<W>): Task<number, W> {
+function* runProgram<W>(
+  name: string,
+  args: readonly string[],
+  env: Readonly<Record<string, string>>,
+  frame: ExecContext<W>,
+): Task<number, W> {
   const { state } = frame;
   const { host } = state.shared;
   if (!host.programs.includes(name)) {
@@ -214,7 +223,7 @@ function* runProgram<W>(name: string, args: readonly string[], env: Readonly<Rec
       const path = resolvePath(`${folder || '.'}/${name}`, state.cwd);
       if ((yield* host.file({ type: 'list', path })).type === 'names') return yield* runFile(path, args, frame, env);
     }
-    yield* complain(frame, `${name}: command not found (\`help\` lists what there is)\n`);
+    yield* printError(frame, `${name}: command not found (\`help\` lists what there is)\n`);
     return NOT_FOUND;
   }
   const command = { argv: [name, ...args], env: environment(state, env), streams: frame.streams, node: state.node };

@@ -1,14 +1,14 @@
 /** Files that are none of the machine's: devices, standard input by its name, and what a process substitution says. */
 
 import { isDevice, openDevice } from '#terminal/shell/words/chance.ts';
-import type { Frame } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/frame.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 
 /** What is read there; undefined for a path of the machine's files. A substitution can be read once. */
-export function specialFile<W>(name: string, { state, streams }: Pick<Frame<W>, 'state' | 'streams'>): Pipe | undefined {
+export function specialFile<W>(name: string, { state, streams }: Pick<ExecContext<W>, 'state' | 'streams'>): Pipe | undefined {
   if (name === '/dev/null') return Pipe.of(EMPTY_BYTES);
   if (name === '/dev/stdin' || name === '/dev/tty' || name === '/dev/fd/0') return streams.stdin;
   if (isDevice(name)) return openDevice(name, state);
@@ -18,7 +18,7 @@ export function specialFile<W>(name: string, { state, streams }: Pick<Frame<W>, 
 }
 
 /** Whether somebody listens at a port: whatever it answers to a request will do. */
-export function* isListening<W>(frame: Frame<W>, host: string, port: string): Task<boolean, W> {
+export function* isListening<W>(frame: ExecContext<W>, host: string, port: string): Task<boolean, W> {
   const silent = { stdin: Pipe.of(EMPTY_BYTES), typed: false, stdout: { type: 'nothing' }, stderr: { type: 'nothing' } } as const;
   const code = yield* frame.command(['curl', '-s', '-m', '2', `http://${host}:${port}/`], { ...frame, streams: silent });
   return ![REFUSED, UNKNOWN_HOST, SILENT].includes(code);
@@ -31,9 +31,9 @@ const [REFUSED, UNKNOWN_HOST, SILENT] = [7, 6, 28];
  * `/dev/tcp/HOST/PORT` is there if somebody listens: scripts open it to find that out.
  * @returns whether the name is such a one
  */
-export function* connects<W>(frame: Frame<W>, name: string): Task<boolean, W> {
+export function* connects<W>(frame: ExecContext<W>, name: string): Task<boolean, W> {
   const [, host, port] = /^\/dev\/tcp\/([^/]+)\/(\d+)$/.exec(name) ?? [];
   if (host === undefined || port === undefined) return false;
-  if (!(yield* isListening(frame, host, port))) throw new CommandProblem(`connect: Connection refused\nsh: ${name}: Connection refused`);
+  if (!(yield* isListening(frame, host, port))) throw new CommandError(`connect: Connection refused\nsh: ${name}: Connection refused`);
   return true;
 }

@@ -1,7 +1,7 @@
 /** What a shell remembers from one command to the next. */
 
 import type { Function as FunctionNode } from 'unbash';
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { HOME } from '#terminal/file-request.ts';
 import { ShellArray, VALUE_LENGTH_MAX } from '#terminal/shell/words/arrays.ts';
 import type { FileDates } from '#terminal/shell/file-dates.ts';
@@ -290,7 +290,7 @@ export function makeLocal<W>({ locals, variables, arrays }: ShellState<W>, name:
   const hidden = locals.at(-1);
   if (hidden === undefined || hidden.has(name)) return;
   if (variables.get(name)?.fixed === true && !locals.some((each) => each.has(name)))
-    throw new CommandProblem(`local: ${name}: readonly variable`);
+    throw new CommandError(`local: ${name}: readonly variable`);
   hidden.set(name, { variable: variables.get(name), array: arrays.get(name) });
   if (variables.get(name)?.exported === true) variables.set(name, { value: undefined, exported: true });
   else variables.delete(name);
@@ -332,7 +332,7 @@ export function ownArray<W>(state: ShellState<W>, name: string, named = false): 
 /** The name is that of an array from now on. */
 export function putArray<W>(state: ShellState<W>, given: string, array: ShellArray): void {
   const name = meant(state, given);
-  if (state.arrays.get(name)?.fixed === true) throw new CommandProblem(`${name}: readonly variable`);
+  if (state.arrays.get(name)?.fixed === true) throw new CommandError(`${name}: readonly variable`);
   state.variables.delete(name);
   state.arrays.set(name, array);
 }
@@ -343,7 +343,7 @@ export function setVariable<W>(state: ShellState<W>, given: string, value: strin
   if (name === 'SECONDS') state.startedAt = state.shared.host.now() - (Number(value) || 0) * 1e6;
   if (state.arrays.has(name)) return ownArray(state, name).set('0', value);
   const old = state.variables.get(name);
-  if (old?.fixed === true) throw new CommandProblem(`${name}: readonly variable`);
+  if (old?.fixed === true) throw new CommandError(`${name}: readonly variable`);
   state.variables.set(name, {
     ...old,
     value: (old?.letters === 'l' ? value.toLowerCase() : old?.letters === 'u' ? value.toUpperCase() : value).slice(0, VALUE_LENGTH_MAX),

@@ -4,7 +4,7 @@
  * they are given, so they are as deterministic as their inputs.
  */
 
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { Pipe } from '#terminal/shell/pipe.ts';
 
 /** What a task waits for. `W` is what the host can answer: a world outside, effects of a program inside. */
@@ -21,7 +21,7 @@ export type Wait<W> =
   | { readonly type: 'host'; readonly wait: W };
 
 /** Resumed with the answer to a host's wait, undefined otherwise. */
-export type Task<T, W = unknown> = Generator<Wait<W>, T, Plain>;
+export type Task<T, W = unknown> = Generator<Wait<W>, T, Serializable>;
 
 /** Thrown into tasks that a signal ends. `code` is the exit code: 130 for Ctrl-C, 143 for TERM, 137 for KILL. */
 export class Interrupted extends Error {
@@ -55,7 +55,7 @@ export interface TaskHandle {
 interface Running<W> extends TaskHandle {
   readonly task: Task<number, W>;
   wait: Wait<W> | undefined;
-  answer: Plain;
+  answer: Serializable;
   /** Number of the host's wait that it is in. */
   ticket: number;
   /** It is on the stack: it cannot be resumed within itself. */
@@ -99,7 +99,7 @@ export class Scheduler<W> {
   /**
    * Answers one of {@link Scheduler.waits}; nothing happens if it is no more. Call {@link Scheduler.run} afterwards.
    */
-  answer(ticket: number, answer: Plain): void {
+  answer(ticket: number, answer: Serializable): void {
     const waiting = this.#running.find((r) => r.ticket === ticket && r.wait?.type === 'host');
     if (waiting === undefined) return;
     waiting.wait = undefined;

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { PROFILES } from '#base/profile.ts';
 import { DECISIONS, takesIndex } from '#base/decision.ts';
 
@@ -76,22 +76,22 @@ const launch = fc
     }),
     fc.option(settings, { nil: undefined }),
   )
-  .map(([own, flags, more]): WorldCommand => {
+  .map(([own, flags, more]): SimCommand => {
     const all = { name: own, ...flags, ...(more === undefined || Object.keys(more).length === 0 ? {} : { settings: more }) };
     return { type: 'launch', flags: all };
   });
 
 const onNodes = (type: 'crash' | 'restart' | 'freeze' | 'thaw' | 'wipe' | 'trim' | 'isolate' | 'timeout') =>
-  nodes.map((list): WorldCommand => ({ type, nodes: list }));
+  nodes.map((list): SimCommand => ({ type, nodes: list }));
 
 /**
  * Any world command within the limits of the schema; members and clients of some have the names and roles of those of a
  * run.
  */
-export const anyWorldCommand: fc.Arbitrary<WorldCommand> = fc.oneof(
-  fc.tuple(nodes, fc.boolean()).map(([list, powerLoss]): WorldCommand => ({ type: 'kill', nodes: list, powerLoss })),
-  fc.tuple(nodes, fc.boolean()).map(([list, powerLoss]): WorldCommand => ({ type: 'kill', nodes: list, powerLoss, at: 'walBeforeSync' })),
-  nodes.map((list): WorldCommand => ({ type: 'kill', nodes: list, powerLoss: false, term: true })),
+export const anySimCommand: fc.Arbitrary<SimCommand> = fc.oneof(
+  fc.tuple(nodes, fc.boolean()).map(([list, powerLoss]): SimCommand => ({ type: 'kill', nodes: list, powerLoss })),
+  fc.tuple(nodes, fc.boolean()).map(([list, powerLoss]): SimCommand => ({ type: 'kill', nodes: list, powerLoss, at: 'walBeforeSync' })),
+  nodes.map((list): SimCommand => ({ type: 'kill', nodes: list, powerLoss: false, term: true })),
   fc
     .constantFrom(
       'crash' as const,
@@ -104,29 +104,29 @@ export const anyWorldCommand: fc.Arbitrary<WorldCommand> = fc.oneof(
       'timeout' as const,
     )
     .chain(onNodes),
-  nodes.map((list): WorldCommand => ({ type: 'timeout', nodes: list, stepDown: true })),
-  fc.tuple(nodes, fc.stringMatching(/^[^\0]{1,40}$/u)).map(([list, reason]): WorldCommand => ({ type: 'crash', nodes: list, reason })),
-  fc.tuple(nodes, fc.constantFrom(...PROFILES)).map(([list, etcd]): WorldCommand => ({ type: 'restart', nodes: list, etcd })),
+  nodes.map((list): SimCommand => ({ type: 'timeout', nodes: list, stepDown: true })),
+  fc.tuple(nodes, fc.stringMatching(/^[^\0]{1,40}$/u)).map(([list, reason]): SimCommand => ({ type: 'crash', nodes: list, reason })),
+  fc.tuple(nodes, fc.constantFrom(...PROFILES)).map(([list, etcd]): SimCommand => ({ type: 'restart', nodes: list, etcd })),
   launch,
   fc
     .tuple(name, fc.boolean(), heartbeatMicros, fc.integer({ min: 1, max: 100 }))
-    .map(([node, forceNewCluster, heartbeatMicros, maxTxnOps]): WorldCommand => ({
+    .map(([node, forceNewCluster, heartbeatMicros, maxTxnOps]): SimCommand => ({
       type: 'start-member',
       node,
       changes: { forceNewCluster, heartbeatMicros, maxTxnOps },
     })),
   fc
     .uniqueArray(name, { minLength: 1, maxLength: 5 })
-    .map((list): WorldCommand => ({ type: 'partition', sides: list.length > 2 ? [list.slice(0, 2), list.slice(2)] : [list] })),
-  fc.constant<WorldCommand>({ type: 'heal' }),
-  fc.constant<WorldCommand>({ type: 'heal', all: true }),
+    .map((list): SimCommand => ({ type: 'partition', sides: list.length > 2 ? [list.slice(0, 2), list.slice(2)] : [list] })),
+  fc.constant<SimCommand>({ type: 'heal' }),
+  fc.constant<SimCommand>({ type: 'heal', all: true }),
   fc
     .tuple(nodes, fc.constantFrom('align' as const, 'spread' as const))
-    .map(([list, mode]): WorldCommand => ({ type: 'timers', nodes: list, mode })),
-  fc.constantFrom('none' as const, 'blind' as const).map((retry): WorldCommand => ({ type: 'client', client: 'shop', retry })),
+    .map(([list, mode]): SimCommand => ({ type: 'timers', nodes: list, mode })),
+  fc.constantFrom('none' as const, 'blind' as const).map((retry): SimCommand => ({ type: 'client', client: 'shop', retry })),
   fc
     .tuple(nodes, fc.integer({ min: -1e12, max: 1e12 }))
-    .map(([list, jumpMicros]): WorldCommand => ({ type: 'clock', nodes: list, jumpMicros })),
+    .map(([list, jumpMicros]): SimCommand => ({ type: 'clock', nodes: list, jumpMicros })),
   fc
     .tuple(
       fc.uniqueArray(name, { minLength: 2, maxLength: 2 }),
@@ -135,7 +135,7 @@ export const anyWorldCommand: fc.Arbitrary<WorldCommand> = fc.oneof(
         (s) => Object.keys(s).length > 0,
       ),
     )
-    .map(([[from = '', to = ''], both, link]): WorldCommand => ({ type: 'link', from, to, both, settings: link as object })), // only fields with a value
+    .map(([[from = '', to = ''], both, link]): SimCommand => ({ type: 'link', from, to, both, settings: link as object })), // only fields with a value
   fc
     .tuple(
       nodes,
@@ -151,10 +151,8 @@ export const anyWorldCommand: fc.Arbitrary<WorldCommand> = fc.oneof(
         .map(({ corruptFile, ...rest }) => (rest.corrupt === undefined || corruptFile === undefined ? rest : { ...rest, corruptFile }))
         .filter((s) => Object.keys(s).length > 0),
     )
-    .map(([list, disk]): WorldCommand => ({ type: 'disk', nodes: list, settings: disk as object })), // only fields with a value
-  fc
-    .tuple(nodes, fc.integer({ min: 1, max: 9999 }))
-    .map(([list, rate]): WorldCommand => ({ type: 'clock', nodes: list, rate: rate / 100 })),
+    .map(([list, disk]): SimCommand => ({ type: 'disk', nodes: list, settings: disk as object })), // only fields with a value
+  fc.tuple(nodes, fc.integer({ min: 1, max: 9999 })).map(([list, rate]): SimCommand => ({ type: 'clock', nodes: list, rate: rate / 100 })),
   fc
     .record(
       {
@@ -167,11 +165,11 @@ export const anyWorldCommand: fc.Arbitrary<WorldCommand> = fc.oneof(
       },
       { noNullPrototype: true },
     )
-    .map((start): WorldCommand => ({ type: 'start', ...start })),
-  fc.tuple(process, text, fc.boolean()).map(([to, data, end]): WorldCommand => ({ type: 'stdin', process: to, data, end })),
+    .map((start): SimCommand => ({ type: 'start', ...start })),
+  fc.tuple(process, text, fc.boolean()).map(([to, data, end]): SimCommand => ({ type: 'stdin', process: to, data, end })),
   fc
     .tuple(process, fc.constantFrom('INT' as const, 'TERM' as const, 'KILL' as const))
-    .map(([to, signal]): WorldCommand => ({ type: 'signal', process: to, signal })),
+    .map(([to, signal]): SimCommand => ({ type: 'signal', process: to, signal })),
   fc
     .tuple(
       fc.constantFrom('write' as const, 'append' as const, 'remove' as const, 'mkdir' as const, 'rename' as const),
@@ -179,14 +177,14 @@ export const anyWorldCommand: fc.Arbitrary<WorldCommand> = fc.oneof(
       text,
       fc.boolean(),
     )
-    .map(([action, at, content, base64]): WorldCommand => ({ type: 'file', path: at, text: content, base64, action })),
+    .map(([action, at, content, base64]): SimCommand => ({ type: 'file', path: at, text: content, base64, action })),
   fc
     .tuple(fc.integer({ min: 1, max: 10 ** 9 }), fc.constantFrom('drop' as const, 'duplicate' as const, 'deliver' as const))
-    .map(([event, action]): WorldCommand => ({ type: 'message', event, action, delayMicros: 0 })),
+    .map(([event, action]): SimCommand => ({ type: 'message', event, action, delayMicros: 0 })),
   fc
     .tuple(fc.integer({ min: 1, max: 10 ** 9 }), micros)
-    .map(([event, delayMicros]): WorldCommand => ({ type: 'message', event, action: 'delay', delayMicros })),
+    .map(([event, delayMicros]): SimCommand => ({ type: 'message', event, action: 'delay', delayMicros })),
   fc
     .tuple(fc.integer({ min: 1, max: 10 ** 9 }), fc.constantFrom(...DECISIONS), fc.nat(10 ** 9))
-    .map(([event, does, index]): WorldCommand => ({ type: 'decide', event, does, ...(takesIndex(does) ? { index } : {}) })),
+    .map(([event, does, index]): SimCommand => ({ type: 'decide', event, does, ...(takesIndex(does) ? { index } : {}) })),
 );

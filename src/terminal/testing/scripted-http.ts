@@ -5,7 +5,7 @@
 
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import { decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
 import type { Program, ProgramEffect, ProgramEvent } from '#terminal/program.ts';
 
 export type OpenHttp = Extract<ProgramEffect, { readonly type: 'open-http' }>;
@@ -21,7 +21,7 @@ export type HttpReply =
 export class ScriptedHttpRun {
   readonly #program: Program;
   readonly #reply: (request: OpenHttp) => HttpReply;
-  #state: Plain = null;
+  #state: Serializable = null;
   #now = 0;
   readonly #queue: ProgramEvent[] = [];
   readonly #timers = new Map<number, number>();
@@ -52,7 +52,7 @@ export class ScriptedHttpRun {
     this.settle();
   }
 
-  #take(state: Plain, effects: readonly ProgramEffect[]): void {
+  #take(state: Serializable, effects: readonly ProgramEffect[]): void {
     this.#state = decodePlain(encodePlain(state));
     for (const e of effects) {
       if (e.type === 'stdout') this.stdout += fromUtf8(e.data);

@@ -2,7 +2,7 @@
 
 import { concatBytes, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import { decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
 import type { Method } from '#etcd/api/rpc.ts';
 import { fileFailure, type FileAnswer, type FileRequest } from '#terminal/file-request.ts';
 import type { ChildEvent, Program, ProgramEffect, ProgramEvent } from '#terminal/program.ts';
@@ -30,7 +30,7 @@ export class ScriptedRun {
   readonly #program: Program;
   readonly #encodeEvery: number;
   readonly #handler: Handler;
-  #state: Plain = null;
+  #state: Serializable = null;
   #now = 0;
   readonly #timers = new Map<number, number>();
   readonly #endpoints = new Map<number, { readonly endpoint: string; readonly method: string }>();
@@ -78,7 +78,7 @@ export class ScriptedRun {
   /**
    * The state goes through its encoding each time, by default: a checkpoint may fall anywhere. Long runs ask for less.
    */
-  #take(state: Plain, effects: readonly ProgramEffect[]): void {
+  #take(state: Serializable, effects: readonly ProgramEffect[]): void {
     this.#state = this.#steps++ % this.#encodeEvery === 0 ? decodePlain(encodePlain(state)) : state;
     for (const effect of effects) this.#perform(effect);
   }

@@ -2,7 +2,7 @@
 
 import { StrictMode, type JSX } from 'react';
 import { createRoot } from 'react-dom/client';
-import type { Conductor, TerminalEvent, Update } from '#protocol/conductor.ts';
+import type { SimController, TerminalEvent, Update } from '#protocol/conductor.ts';
 import {
   ATTACHED_PATH,
   readWithBytes,
@@ -60,13 +60,13 @@ export interface RealPage {
 
 export function openRealPage(element: HTMLElement): RealPage {
   const root = createRoot(element);
-  let execute: Conductor['execute'] = async () => undefined;
-  const conductor: Pick<Conductor, 'execute' | 'interrupt'> = {
+  let execute: SimController['execute'] = async () => undefined;
+  const controller: Pick<SimController, 'execute' | 'interrupt'> = {
     execute: (terminal, line) => execute(terminal, line),
     interrupt: async () => undefined,
   };
   const playground = createPlayground({
-    conductor: conductor as Conductor, // nothing else on this page asks for a simulated cluster
+    controller: controller as SimController, // nothing else on this page asks for a simulated cluster
     storage: localPreferences(),
     languages: navigator.languages,
     prefersDark: DARK_SYSTEM.matches,

@@ -13,7 +13,7 @@ import { judgeHistory } from '#runtime/browser/questions/judge-history.ts';
 import { readIncident } from '#runtime/browser/questions/read-incident.ts';
 import { readSnapshot } from '#runtime/browser/questions/read-snapshot.ts';
 import { judgeDrawing } from '#runtime/browser/questions/judge-drawing.ts';
-import { openConductor } from '#runtime/browser/open-conductor.ts';
+import { openController } from '#runtime/browser/open-conductor.ts';
 import { attachCluster } from '#web/app/attach-cluster.ts';
 import { beginWithCopy } from '#web/app/copy-of-cluster.ts';
 import { engine } from '#web/app/engine.ts';
@@ -64,14 +64,14 @@ function until<A extends readonly unknown[], T extends { readonly end: () => voi
 export function showPlayground(place: HTMLElement): void {
   const shown = new AbortController();
   const { signal } = shown;
-  const conductor = openConductor(engine, signal);
+  const controller = openController(engine, signal);
   const parameters = new URLSearchParams(location.search);
   const secret = parameters.get('clients');
   const clientPort = secret === null ? undefined : (clientPortOf(parameters) ?? DEFAULT_HOST_PORT);
   const scope = parameters.get('scope') ?? '';
   const playground = createPlayground({
     clientPort,
-    conductor,
+    controller,
     storage: localPreferences(),
     deleteSiteData: scope === '' ? deleteSiteData : undefined,
     languages: navigator.languages,
@@ -113,7 +113,7 @@ export function showPlayground(place: HTMLElement): void {
   motion.addEventListener('change', ({ matches }) => playground.actions.setReducedMotion(matches), { signal });
   playground.actions.setBadParameter(findBadParameter(location));
   followLessonAddress(playground);
-  const hasClients = secret === null ? () => false : carryClients(conductor, secret, clientPort);
+  const hasClients = secret === null ? () => false : carryClients(controller, secret, clientPort);
   const update = (): void => playground.actions.setUpdateReady(true);
   // The script that keeps the site may have found it before this one ran.
   if (document.documentElement.dataset['update'] === 'ready') update();

@@ -19,8 +19,7 @@ function sentences(value: unknown, path: string): readonly (readonly [string, st
 
 describe('the data views in words', () => {
   it('say something everywhere, in both languages', () => {
-    for (const catalogue of [englishData, chineseData])
-      for (const [path, text] of sentences(catalogue, '')) expect(text, path).not.toBe('');
+    for (const catalog of [englishData, chineseData]) for (const [path, text] of sentences(catalog, '')) expect(text, path).not.toBe('');
     expect(sentences(chineseData, '').map(([path]) => path)).toEqual(sentences(englishData, '').map(([path]) => path));
   });
 

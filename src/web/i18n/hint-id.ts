@@ -25,7 +25,7 @@ export type HintId = (typeof HINT_IDS)[number];
  * A hint: a sentence, and what its button says if it has one. `who` is the member that it is about, `others` who is
  * needed besides.
  */
-export interface HintWords {
+export interface HintMessages {
   readonly text: (who: string, others: readonly string[]) => string;
   readonly action: ((who: string) => string) | undefined;
 }

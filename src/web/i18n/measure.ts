@@ -1,7 +1,7 @@
 /** Numbers with their units, the same in both languages. */
 
 /** A virtual instant (µs) as seconds with three decimals, without its unit: `4.811`. */
-export function instantText(micros: number): string {
+export function formatTime(micros: number): string {
   return (micros / 1_000_000).toFixed(3);
 }
 

@@ -9,10 +9,10 @@ export interface PhrasePart {
   readonly strong: boolean;
 }
 
-export type Phrase = readonly PhrasePart[];
+export type RichText = readonly PhrasePart[];
 
 /** Template tag: the words are plain, the values are strong. */
-export function say(words: TemplateStringsArray, ...values: readonly (string | number)[]): Phrase {
+export function say(words: TemplateStringsArray, ...values: readonly (string | number)[]): RichText {
   const parts: PhrasePart[] = [];
   words.forEach((text, at) => {
     if (text !== '') parts.push({ text, strong: false });
@@ -23,13 +23,13 @@ export function say(words: TemplateStringsArray, ...values: readonly (string | n
 }
 
 /** One phrase after another; `between` stands between two that are not empty. */
-export function joinPhrases(phrases: readonly Phrase[], between: string): Phrase {
+export function joinPhrases(phrases: readonly RichText[], between: string): RichText {
   return phrases
     .filter((phrase) => phrase.length > 0)
     .flatMap((phrase, at) => (at === 0 ? phrase : [{ text: between, strong: false }, ...phrase]));
 }
 
 /** The phrase without emphasis, as it is read aloud. */
-export function phraseText(phrase: Phrase): string {
+export function phraseText(phrase: RichText): string {
   return phrase.map((part) => part.text).join('');
 }

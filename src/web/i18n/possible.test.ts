@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { drawn } from '#analysis/reachability/examples.ts';
-import { judge } from '#analysis/reachability/judge.ts';
+import { checkReachability } from '#analysis/reachability/judge.ts';
 import { chinesePossible } from '#web/i18n/zh-CN/learning/possible.ts';
 import { englishPossible } from '#web/i18n/en/learning/possible.ts';
 
@@ -20,7 +20,7 @@ const STATES = {
 
 describe('a state that cannot happen', () => {
   it.each(Object.entries(STATES))('%s', (rule, text) => {
-    const answer = judge(drawn(text));
+    const answer = checkReachability(drawn(text));
     if (answer.type !== 'impossible') throw new Error(`${text}: ${answer.type}`);
     expect(answer.breach.rule).toBe(rule);
     const name = answer.part[answer.breach.member]?.name ?? '?';

@@ -7,7 +7,7 @@ import type { Frame, Headline, MemberView } from '#protocol/frame.ts';
 import type { SafetyProperty } from '#protocol/safety.ts';
 
 /** A frame in the few facts that the sentence above the stage needs. */
-export interface Situation {
+export interface ClusterSummary {
   readonly headline: Headline;
   /** What must hold and was broken first, and when (virtual µs); how many other properties were broken since. */
   readonly broken: { readonly property: SafetyProperty; readonly at: number; readonly others: number } | undefined;
@@ -31,7 +31,7 @@ type Seen = Pick<Frame, 'headline' | 'partition' | 'safety'> & {
 };
 
 /** Reads the situation off a frame. */
-export function situationOf(frame: Seen): Situation {
+export function situationOf(frame: Seen): ClusterSummary {
   const having = (life: string): readonly string[] => frame.members.filter((member) => member.life === life).map((member) => member.name);
   const { headline, partition } = frame;
   const leader = headline.type === 'leader' ? headline.leader : undefined;

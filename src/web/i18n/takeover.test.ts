@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 
-import type { Decision, DecisionName, Guarantee, OwnReason, QuestionKind } from '#base/decision.ts';
-import type { AskedView, VerdictView } from '#protocol/takeover.ts';
+import type { ManualAction, DecisionName, Guarantee, OwnReason, QuestionKind } from '#base/decision.ts';
+import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
 import { englishTakeover } from '#web/i18n/en/learning/takeover.ts';
 
@@ -62,7 +62,7 @@ const RISKS: readonly (Guarantee | undefined)[] = [
   undefined,
 ];
 
-const asked = (kind: QuestionKind, entries: AskedView['entries'] = []): AskedView => ({
+const asked = (kind: QuestionKind, entries: DecisionPrompt['entries'] = []): DecisionPrompt => ({
   event: 1,
   kind,
   from: 'etcd-1',
@@ -79,7 +79,7 @@ const asked = (kind: QuestionKind, entries: AskedView['entries'] = []): AskedVie
   choices: [],
 });
 
-const decision = (does: DecisionName): Decision => (does === 'commit' ? { does, index: 9 } : { does });
+const decision = (does: DecisionName): ManualAction => (does === 'commit' ? { does, index: 9 } : { does });
 
 describe.each([
   ['English', englishTakeover, /^[A-Z“\d]|^etcd/],

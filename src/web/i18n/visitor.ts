@@ -1,2 +1,2 @@
 /** Terminals and forms act for the visitor; other clients have names of their own. */
-export const isVisitor = (client: string): boolean => /^(you|main|page|request-\d+)$/.test(client);
+export const isUser = (client: string): boolean => /^(you|main|page|request-\d+)$/.test(client);

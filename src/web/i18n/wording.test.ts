@@ -4,9 +4,9 @@ import { englishInspect } from '#web/i18n/en/cluster/inspect.ts';
 import { englishWhy } from '#web/i18n/en/cluster/why.ts';
 import { english } from '#web/i18n/en/messages.ts';
 import { phraseText } from '#web/i18n/phrase.ts';
-import type { Situation } from '#web/i18n/situation.ts';
+import type { ClusterSummary } from '#web/i18n/situation.ts';
 
-const CALM: Situation = {
+const CALM: ClusterSummary = {
   headline: { type: 'booting' },
   broken: undefined,
   claims: undefined,

@@ -1,19 +1,19 @@
 /** Both languages say everything, and say something. */
 import { describe, expect, it } from 'vitest';
-import type { FeedFact, FeedItem } from '#protocol/feed.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { Notice } from '#protocol/conductor.ts';
 import type { Headline } from '#protocol/frame.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { chineseData } from '#web/i18n/zh-CN/cluster/data.ts';
-import { english, type Catalogue } from '#web/i18n/en/messages.ts';
+import { english, type LocaleMessages } from '#web/i18n/en/messages.ts';
 import { HINT_IDS } from '#web/i18n/hint-id.ts';
-import { durationText, instantText, rateText } from '#web/i18n/measure.ts';
+import { durationText, formatTime, rateText } from '#web/i18n/measure.ts';
 import { joinPhrases, phraseText, say } from '#web/i18n/phrase.ts';
 import type { SafetyProperty, SafetyView } from '#protocol/safety.ts';
 import { situationOf } from '#web/i18n/situation.ts';
 
 /** One of each fact; the compiler refuses a type that is missing here. */
-const FACTS: { readonly [T in FeedFact['type']]: Extract<FeedFact, { readonly type: T }> } = {
+const FACTS: { readonly [T in FeedEvent['type']]: Extract<FeedEvent, { readonly type: T }> } = {
   'election-timeout': { type: 'election-timeout', afterMicros: 1_310_000, ticks: 13, skipped: false },
   'became-follower': { type: 'became-follower', lead: 'etcd-2' },
   'became-pre-candidate': { type: 'became-pre-candidate' },
@@ -63,13 +63,13 @@ const FACTS: { readonly [T in FeedFact['type']]: Extract<FeedFact, { readonly ty
   violated: { type: 'violated', property: 'election safety', detail: 'two leaders in term 3' },
 };
 
-const VARIANTS: readonly FeedFact[] = [
+const VARIANTS: readonly FeedEvent[] = [
   ...Object.values(FACTS),
   { type: 'became-follower', lead: undefined },
   { type: 'stepped-down', reason: 'higher-term', byMember: 'etcd-2', newTerm: 4 },
   { type: 'stepped-down', reason: 'removed', byMember: undefined, newTerm: undefined },
   { type: 'vote-granted', to: 'etcd-2', pre: true },
-  ...(['log-behind', 'lease', 'lower-term'] as const).map((reason): FeedFact => ({
+  ...(['log-behind', 'lease', 'lower-term'] as const).map((reason): FeedEvent => ({
     type: 'vote-refused',
     to: 'etcd-2',
     pre: true,
@@ -81,7 +81,7 @@ const VARIANTS: readonly FeedFact[] = [
   { type: 'killed', powerLoss: true },
 ];
 
-const item = (fact: FeedFact): FeedItem => ({ seq: 1, id: 1, cause: 0, at: 0, member: 'etcd-1', term: 3, fact });
+const item = (fact: FeedEvent): FeedItem => ({ seq: 1, id: 1, cause: 0, at: 0, member: 'etcd-1', term: 3, fact });
 
 const NOTICES: readonly Notice[] = [
   { type: 'no-storage', detail: 'd' },
@@ -115,7 +115,7 @@ function paths(value: unknown, at = ''): readonly string[] {
 const strings = (value: unknown): readonly string[] =>
   typeof value === 'string' ? [value] : typeof value === 'object' && value !== null ? Object.values(value).flatMap(strings) : [];
 
-describe.each<readonly [string, Catalogue]>([
+describe.each<readonly [string, LocaleMessages]>([
   ['English', english],
   ['Chinese', chinese],
 ])('the %s catalogue', (_, words) => {
@@ -283,7 +283,7 @@ describe('sentences', () => {
 describe('measures', () => {
   it('read well', () => {
     expect([1_310_000, 150_000, 2_400, 800].map(durationText)).toEqual(['1.31 s', '150 ms', '2.4 ms', '800 µs']);
-    expect(instantText(4_811_000)).toBe('4.811');
+    expect(formatTime(4_811_000)).toBe('4.811');
     expect([1, 0.02, 10, 0].map(rateText)).toEqual(['1×', '1/50×', '10×', '0×']);
   });
 

@@ -7,7 +7,7 @@ const settled = (): Promise<void> => new Promise((resolve) => setTimeout(resolve
 function withSlowSeek() {
   const playground = testPlayground();
   let arrive = (): void => undefined;
-  playground.conductor.seek = (at) => {
+  playground.controller.seek = (at) => {
     playground.sent.push(`seek ${at}`);
     return new Promise((resolve) => (arrive = resolve));
   };

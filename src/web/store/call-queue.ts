@@ -3,21 +3,21 @@
  * command sent before that has finished would cancel the seek and branch the run at an earlier moment.
  */
 
-import type { Conductor } from '#protocol/conductor.ts';
+import type { SimController } from '#protocol/conductor.ts';
 
 type Call = (...args: readonly unknown[]) => Promise<unknown>;
 
 /** These replace the run, and its moment is only known from their result. */
-const OPENING_CALLS: ReadonlySet<string> = new Set<keyof Conductor>(['openRun', 'openFile']);
+const OPENING_CALLS: ReadonlySet<string> = new Set<keyof SimController>(['openRun', 'openFile']);
 
 export interface CallQueue {
-  readonly conductor: Conductor;
+  readonly controller: SimController;
   /** Runs `work` with direct access to the conductor. Other calls wait until it ends, and then go out in order. */
-  readonly exclusively: <T>(work: (direct: Conductor) => Promise<T>) => Promise<T>;
+  readonly exclusively: <T>(work: (direct: SimController) => Promise<T>) => Promise<T>;
 }
 
 /** @param onError is told of each call that fails, in addition to its caller */
-export function queueCalls(direct: Conductor, onError: (error: unknown) => void): CallQueue {
+export function queueCalls(direct: SimController, onError: (error: unknown) => void): CallQueue {
   const waiting: (() => void)[] = [];
   let holds = 0;
   const flush = (): void => {
@@ -47,10 +47,10 @@ export function queueCalls(direct: Conductor, onError: (error: unknown) => void)
     };
   // React compares these functions by identity.
   const known = new Map<string, Call>();
-  const get = (_: Conductor, name: string | symbol): Call | undefined => {
+  const get = (_: SimController, name: string | symbol): Call | undefined => {
     if (typeof name !== 'string' || name === 'then') return undefined;
     if (!known.has(name)) known.set(name, queued(name));
     return known.get(name);
   };
-  return { conductor: new Proxy(direct, { get }), exclusively };
+  return { controller: new Proxy(direct, { get }), exclusively };
 }

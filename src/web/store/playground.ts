@@ -6,7 +6,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { DataSource } from '#protocol/data/data.ts';
 import { createActions, type Actions } from '#web/store/actions/actions.ts';
-import type { Environment, LessonFiles, Tools } from '#web/store/actions/tools.ts';
+import type { Environment, LessonFiles, ActionContext } from '#web/store/actions/tools.ts';
 import { simulatedSource } from '#web/store/actions/data-actions.ts';
 import { readProgress } from '#web/store/saved/course-progress.ts';
 import { languageFor, readPreferences } from '#web/store/saved/preferences.ts';
@@ -29,17 +29,17 @@ export interface Playground {
   readonly readStorage: () => void;
 }
 
-function createTools(given: Environment): Tools {
+function createTools(given: Environment): ActionContext {
   const noteLoadFailure = (error: unknown): void => {
     if (isLoadFailure(error)) store.setState({ loadFailed: true });
   };
-  const { conductor, exclusively } = queueCalls(given.conductor, noteLoadFailure);
+  const { controller, exclusively } = queueCalls(given.controller, noteLoadFailure);
   const text: LessonFiles['text'] = (name) => {
     const loaded = given.lessons.text(name);
     loaded.catch(noteLoadFailure);
     return loaded;
   };
-  const env = { ...given, conductor, lessons: { ...given.lessons, text } };
+  const env = { ...given, controller, lessons: { ...given.lessons, text } };
   const preferences = readPreferences(env.storage);
   const language = preferences.language ?? languageFor(env.languages);
   const theme = preferences.theme ?? (env.prefersDark ? 'dark' : 'light');
@@ -62,7 +62,7 @@ function createTools(given: Environment): Tools {
         lastCommand: { line, error: undefined },
         terminals: withClick(state.terminals, line),
       }));
-      send(env.conductor.execute(PAGE_TERMINAL, line));
+      send(env.controller.execute(PAGE_TERMINAL, line));
     },
     prefer: (changed) => {
       store.setState(({ mode, preferences: before }) => {
@@ -80,5 +80,5 @@ export function createPlayground(env: Environment): Playground {
   const { store, clock } = tools;
   const readStorage = syncWithStorage(store, env.storage);
   followRelated(tools);
-  return { store, clock, actions: createActions(tools), source: simulatedSource(tools.env.conductor), readStorage };
+  return { store, clock, actions: createActions(tools), source: simulatedSource(tools.env.controller), readStorage };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { memberLine } from '#analysis/reachability/answer-text.ts';
-import { judge } from '#analysis/reachability/judge.ts';
+import { checkReachability } from '#analysis/reachability/judge.ts';
 import { presentDrawing, type PresentDrawing } from '#web/store/present-drawing.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
@@ -44,7 +44,9 @@ describe('the running cluster as a drawing', () => {
       [1, 1, 1],
     ]);
     expect(found).toMatchObject({ leftOut: 0, lower: 0 });
-    expect(judge((found?.drawing ?? []).map((member, i) => (i === 2 ? { ...member, committed: 2 } : member))).type).toBe('possible');
+    expect(checkReachability((found?.drawing ?? []).map((member, i) => (i === 2 ? { ...member, committed: 2 } : member))).type).toBe(
+      'possible',
+    );
   });
 
   it('has the terms of all and who is dead, with what its disk has', () => {

@@ -2,10 +2,10 @@
 
 import type { LogWindow } from '#protocol/conductor.ts';
 import type { MemberView } from '#protocol/frame.ts';
-import { ENTRIES_MAX, MEMBERS_MAX, TERM_MAX, type Drawing } from '#analysis/reachability/drawing.ts';
+import { ENTRIES_MAX, MEMBERS_MAX, TERM_MAX, type StateSketch } from '#analysis/reachability/drawing.ts';
 
 export interface PresentDrawing {
-  readonly drawing: Drawing;
+  readonly drawing: StateSketch;
   /** Entries at the beginning that all members share, and that are left out. */
   readonly leftOut: number;
   /** By so much the terms are lower than in the cluster. */

@@ -2,7 +2,7 @@
  * How a page looks at a run, as a link carries it: written by one page, read by another, which trusts nothing of it.
  */
 
-import { RAIL_TABS, type Preferences } from '#web/store/saved/preferences.ts';
+import { SIDE_PANEL_TABS, type Preferences } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { ViewOptions } from '#protocol/shared-run.ts';
 
@@ -37,7 +37,7 @@ export function viewOf(state: PlaygroundState, playing: boolean): ViewOptions {
 export function readView(view: ViewOptions): SharedLook {
   const { at = '', time, stage, panels = '', takes = '' } = view;
   const open = panels.split('.');
-  const railTab = RAIL_TABS.find((tab) => open.includes(tab));
+  const railTab = SIDE_PANEL_TABS.find((tab) => open.includes(tab));
   return {
     at: /^\d{1,15}$/.test(at) ? Number(at) : undefined,
     playing: time !== 'stands',

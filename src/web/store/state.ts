@@ -1,19 +1,19 @@
 /** The page's state: what the conductor told, and what the visitor chose. Plain data; actions.ts alone changes it. */
 
 import type { IncidentAnswer } from '#analysis/incident/answer.ts';
-import type { Drawing } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/drawing.ts';
 import { drawn, EXAMPLES } from '#analysis/reachability/examples.ts';
 import type { Answer } from '#analysis/reachability/judge.ts';
 import type { HistoryAnswer, HistoryOptions } from '#protocol/why/client-history.ts';
 import type { BookmarkView, BranchView, Notice } from '#protocol/conductor.ts';
 import type { AskedOutcome, DecidedAnswer } from '#protocol/why/decided.ts';
-import type { FeedItem, TapeItem } from '#protocol/feed.ts';
+import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { LessonPanel, LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
-import type { Unopened } from '#protocol/shared-run.ts';
+import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { RelatedEntry, RelatedInstant } from '#protocol/why/why.ts';
 import type { RequestInput } from '#web/store/command-lines.ts';
 import type { CourseProgress, FirstAnswers } from '#web/store/saved/course-progress.ts';
@@ -102,7 +102,7 @@ export interface IncidentState {
 
 /** A state of a cluster that is drawn, to ask whether it can happen. */
 export interface PossibleState {
-  readonly drawing: Drawing;
+  readonly drawing: StateSketch;
   /** Where it comes from the running cluster: what is not as there. `too-much`: the cluster could not be drawn. */
   readonly about: { readonly leftOut: number; readonly lower: number } | 'too-much' | undefined;
   /** `asked`: it is being looked for. */
@@ -133,7 +133,7 @@ export interface PlaygroundState {
   readonly badParameter: BadParameter | undefined;
   readonly frame: Frame | undefined;
   readonly feed: readonly FeedItem[];
-  readonly tape: readonly TapeItem[];
+  readonly tape: readonly TimelineItem[];
   readonly branches: readonly BranchView[];
   readonly bookmarks: readonly BookmarkView[];
   readonly breakpoints: readonly BreakpointView[];
@@ -145,7 +145,7 @@ export interface PlaygroundState {
   /** The branch that is compared with the present one, in its dialog. */
   readonly compared: number | undefined;
   /** A file or link that was not opened. */
-  readonly unopened: { readonly name: string; readonly reason: Unopened } | undefined;
+  readonly unopened: { readonly name: string; readonly reason: OpenFileError } | undefined;
   /** A history that was brought to be judged; `answer` is undefined until it is. */
   readonly history: HistoryState | undefined;
   /** A snapshot file of a real etcd that was brought; `answer` is undefined until it is read. */

@@ -24,9 +24,9 @@ describe('a run that was given away', () => {
   });
 
   it('runs from its instant: time does not run before the page is there', async () => {
-    const { actions, conductor, sent } = testPlayground();
+    const { actions, controller, sent } = testPlayground();
     let arrive = (): void => undefined;
-    conductor.seek = (at) => {
+    controller.seek = (at) => {
       sent.push(`seek ${at}`);
       return new Promise((resolve) => (arrive = resolve));
     };
@@ -40,7 +40,7 @@ describe('a run that was given away', () => {
 describe('when it was decided', () => {
   it('is found out beside the cluster, and no more once the question or the cluster is gone', async () => {
     const ends: string[] = [];
-    const { actions, store, conductor } = testPlayground({
+    const { actions, store, controller } = testPlayground({
       findDecision: (run, onProgress) => {
         onProgress(0.5);
         return { answer: new Promise(() => undefined), end: () => ends.push(run.outcome.type) };
@@ -48,7 +48,7 @@ describe('when it was decided', () => {
     });
     actions.receive(update());
     const asked = { type: 'leader', member: 'etcd-1', term: 2 } as const;
-    conductor.replayed = async () => ({ outcome: asked, spec: new Uint8Array(), base: undefined, until: 0 });
+    controller.replayed = async () => ({ outcome: asked, spec: new Uint8Array(), base: undefined, until: 0 });
     actions.askDecided(asked, 0);
     await vi.waitFor(() => expect(store.getState().decided).toEqual({ asked, part: 0.5, answer: undefined }), PATIENCE);
     actions.leaveDecided();
@@ -58,7 +58,7 @@ describe('when it was decided', () => {
     const next = update();
     actions.receive({ ...next, frame: { ...next.frame, run: { ...next.frame.run, generation: next.frame.run.generation + 1 } } });
     expect([store.getState().decided, ends]).toEqual([undefined, ['leader', 'leader']]);
-    conductor.replayed = async () => undefined;
+    controller.replayed = async () => undefined;
     actions.askDecided(asked, 0);
     await vi.waitFor(() => expect(store.getState().decided?.answer).toEqual({ type: 'absent' }), PATIENCE);
   });
@@ -199,8 +199,8 @@ describe('updates', () => {
   });
 
   it('that fail are shown, not lost', async () => {
-    const { store, actions, conductor } = testPlayground();
-    conductor.play = () => Promise.reject(new Error('the engine is gone'));
+    const { store, actions, controller } = testPlayground();
+    controller.play = () => Promise.reject(new Error('the engine is gone'));
     actions.play();
     await vi.waitFor(() => {
       expect(store.getState()).toMatchObject({ phase: 'failed', failure: 'the engine is gone' });
@@ -290,10 +290,10 @@ describe('lines', () => {
 
 describe('causes and effects', () => {
   it('are those of the instant at which time stands, though that came while a question was under way', async () => {
-    const { store, actions, conductor } = testPlayground();
+    const { store, actions, controller } = testPlayground();
     let asked = 0;
     const answers: (() => void)[] = [];
-    conductor.related = async () => {
+    controller.related = async () => {
       const effects = [++asked];
       await new Promise<void>((resolve) => answers.push(resolve));
       return { causes: [], effects, entries: [], instants: [] };

@@ -5,7 +5,7 @@ import type { Frame } from '#protocol/frame.ts';
 import { isOfCourse, type LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
-import { withAnswers, withBeat, type CourseProgress, type FirstAnswers } from '#web/store/saved/course-progress.ts';
+import { withAnswers, withStep, type CourseProgress, type FirstAnswers } from '#web/store/saved/course-progress.ts';
 import { withRunOutput } from '#web/store/data-state.ts';
 import { withFacts } from '#web/store/milestones.ts';
 import { FEED_MAX, type NoticeState, type PlaygroundState, type RequestState } from '#web/store/state.ts';
@@ -107,7 +107,7 @@ function withPlace({ lesson, course }: PlaygroundState, told: LessonView, answer
   if (!isOfCourse(told.name)) return course;
   const isEnd = told.beat + 1 === told.beats && told.phase === 'standing';
   const isThere = lesson?.name === told.name && lesson.beat === told.beat && (!isEnd || lesson.phase === 'standing');
-  const placed = isThere ? course : withBeat(course, told.name, told.beat, isEnd);
+  const placed = isThere ? course : withStep(course, told.name, told.beat, isEnd);
   return Object.keys(answers).length === 0 && course.lessons[told.name]?.answers === undefined
     ? placed
     : withAnswers(placed, told.name, answers);

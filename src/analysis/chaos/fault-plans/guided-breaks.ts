@@ -6,57 +6,57 @@
 import { endpointOf } from '#base/text/member-urls.ts';
 import { between, pause, until, SECOND, type GuidedStep } from '#analysis/chaos/fault-plans/guided-faults.ts';
 import type { Prng } from '#base/prng.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import { leaderSlot } from '#sim/state/names.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 type Command = TimedCommand['command'];
 
-const led = (world: World): GuidedStep => until(() => leaderSlot(world.core) !== undefined, 10 * SECOND, { type: 'heal' });
-const alone = (slot: Slot, slots: readonly Slot[]): Command => ({
+const led = (sim: Simulator): GuidedStep => until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, { type: 'heal' });
+const alone = (slot: SimMember, slots: readonly SimMember[]): Command => ({
   type: 'partition',
   sides: [[slot.name], slots.filter((s) => s !== slot).map((s) => s.name)],
 });
-const isAnswering = (world: World, from: Slot, to: Slot): boolean =>
-  world.core.agenda
+const isAnswering = (sim: Simulator, from: SimMember, to: SimMember): boolean =>
+  sim.core.agenda
     .entries()
     .some(
       ({ item }) =>
         item.type === 'peer' && item.flight.kind === 'MsgAppResp' && item.flight.from === from.actor && item.flight.to === to.actor,
     );
-const draw = (random: Prng, slots: readonly Slot[]): Slot | undefined => slots[random.nextBelow(Math.max(1, slots.length))];
+const draw = (random: Prng, slots: readonly SimMember[]): SimMember | undefined => slots[random.nextBelow(Math.max(1, slots.length))];
 
 /**
  * A follower is cut off for some election timeouts, comes back, and no other fault is added: its return must not depose
  * the leader.
  */
-export function* returningMember(world: World, random: Prng): Generator<GuidedStep, void, void> {
+export function* returningMember(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   for (;;) {
-    yield led(world);
+    yield led(sim);
     yield pause(between(random, 3 * SECOND, 4 * SECOND));
-    const leader = leaderSlot(world.core);
+    const leader = leaderSimMember(sim.core);
     const away = draw(
       random,
-      world.core.slots.filter((s) => s !== leader),
+      sim.core.slots.filter((s) => s !== leader),
     );
     if (leader === undefined || away === undefined) continue;
-    yield pause(between(random, 3 * SECOND, 6 * SECOND), alone(away, world.core.slots));
+    yield pause(between(random, 3 * SECOND, 6 * SECOND), alone(away, sim.core.slots));
     yield pause(2 * SECOND, { type: 'heal' });
   }
 }
 
 /** The leader is cut off from all others while clients still reach it. */
-export function* isolatedLeader(world: World, random: Prng): Generator<GuidedStep, void, void> {
+export function* isolatedLeader(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
   for (;;) {
-    yield led(world);
+    yield led(sim);
     yield pause(between(random, SECOND, 3 * SECOND));
-    const leader = leaderSlot(world.core);
-    if (leader !== undefined) yield pause(between(random, 12 * SECOND, 14 * SECOND), alone(leader, world.core.slots));
+    const leader = leaderSimMember(sim.core);
+    if (leader !== undefined) yield pause(between(random, 12 * SECOND, 14 * SECOND), alone(leader, sim.core.slots));
   }
 }
 
-const operator = (leader: Slot, name: string, ...words: readonly string[]): Command => ({
+const operator = (leader: SimMember, name: string, ...words: readonly string[]): Command => ({
   type: 'start',
   process: name,
   client: name,
@@ -70,13 +70,13 @@ const operator = (leader: Slot, name: string, ...words: readonly string[]): Comm
  * Two members are removed at the same moment, and the leader is cut off from everybody as soon as it has applied that.
  * With one change at a time the second waits for the first.
  */
-export function* twoRemovals(world: World, random: Prng): Generator<GuidedStep, void, void> {
-  yield led(world);
+export function* twoRemovals(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
+  yield led(sim);
   // etcd accepts changes when all members have been connected for five seconds.
   yield pause(between(random, 6 * SECOND, 8 * SECOND));
-  const leader = leaderSlot(world.core);
+  const leader = leaderSimMember(sim.core);
   if (leader === undefined) return;
-  const others = world.core.slots.filter((s) => s !== leader);
+  const others = sim.core.slots.filter((s) => s !== leader);
   const toRemove = others.slice(0, 2);
   const voters = (): number => leader.status?.voters.length ?? 0;
   const before = voters();
@@ -85,7 +85,7 @@ export function* twoRemovals(world: World, random: Prng): Generator<GuidedStep, 
     SECOND,
     ...toRemove.map((slot, i) => operator(leader, `remover${i}`, 'member', 'remove', slot.status?.id.toString(16) ?? '')),
   );
-  yield pause(between(random, 5 * SECOND, 10 * SECOND), alone(leader, world.core.slots));
+  yield pause(between(random, 5 * SECOND, 10 * SECOND), alone(leader, sim.core.slots));
   yield pause(SECOND, { type: 'heal' });
 }
 
@@ -94,19 +94,19 @@ export function* twoRemovals(world: World, random: Prng): Generator<GuidedStep, 
  * that follower: it waits there for revisions that the member has not, nor the snapshot, and must not be told of older
  * ones when that comes. For three members.
  */
-export function* laggingMember(world: World, random: Prng): Generator<GuidedStep, void, void> {
-  const { slots } = world.core;
+export function* laggingMember(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
+  const { slots } = sim.core;
   for (;;) {
-    yield led(world);
+    yield led(sim);
     yield pause(between(random, SECOND, 2 * SECOND));
-    const at = slots.findIndex((s) => s === leaderSlot(world.core));
+    const at = slots.findIndex((s) => s === leaderSimMember(sim.core));
     // Clients go on at the next endpoint: those of `left` come to `behind`.
     const [leader, left, behind] = [slots[at], slots[(at + 1) % slots.length], slots[(at + 2) % slots.length]];
     if (leader === undefined || left === undefined || behind === undefined) continue;
     const start = leader.status?.applied ?? 0;
     yield until(() => (leader.status?.applied ?? 0) > start + 100, 20 * SECOND, alone(behind, slots));
     // Its first answer says how far behind it is; what it is sent then is the snapshot.
-    yield until(() => isAnswering(world, behind, leader), 5 * SECOND, { type: 'heal' });
+    yield until(() => isAnswering(sim, behind, leader), 5 * SECOND, { type: 'heal' });
     const slow = { minMicros: 3 * SECOND, maxMicros: 3 * SECOND };
     yield pause(between(random, SECOND, 2 * SECOND), {
       type: 'link',
@@ -124,14 +124,14 @@ export function* laggingMember(world: World, random: Prng): Generator<GuidedStep
  * Clients that watch get a narrow way to their members, so that responses fill their streams and watchers wait for room
  * while compactions pass them.
  */
-export function* slowReader(world: World, random: Prng): Generator<GuidedStep, void, void> {
-  const readers = [...world.core.clients.values()].map(({ name }) => name).filter((name) => name.startsWith('watcher'));
+export function* slowReader(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
+  const readers = [...sim.core.clients.values()].map(({ name }) => name).filter((name) => name.startsWith('watcher'));
   for (;;) {
-    yield led(world);
+    yield led(sim);
     yield pause(between(random, SECOND, 2 * SECOND));
     const bandwidth = 2 ** (15 + random.nextBelow(3));
     const narrow = readers.flatMap((to) =>
-      world.core.slots.map(({ name }): Command => ({ type: 'link', from: name, to, both: false, settings: { bandwidth } })),
+      sim.core.slots.map(({ name }): Command => ({ type: 'link', from: name, to, both: false, settings: { bandwidth } })),
     );
     yield pause(between(random, 15 * SECOND, 25 * SECOND), ...narrow);
   }
@@ -141,27 +141,27 @@ export function* slowReader(world: World, random: Prng): Generator<GuidedStep, v
  * A learner joins, catches up, and is then alone with the leader: its acknowledgements must not make up for those of
  * the voters on the other side, who choose a leader of their own.
  */
-export function* learningMember(world: World, random: Prng): Generator<GuidedStep, void, void> {
-  yield led(world);
+export function* learningMember(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
+  yield led(sim);
   yield pause(between(random, 6 * SECOND, 8 * SECOND));
-  const first = leaderSlot(world.core);
+  const first = leaderSimMember(sim.core);
   if (first === undefined) return;
-  const number = world.core.slots.length + 1;
+  const number = sim.core.slots.length + 1;
   const name = `etcd-${number}`;
   const url = `http://127.0.0.1:${2280 + 100 * number}`;
   yield pause(SECOND, operator(first, 'adder', 'member', 'add', name, '--learner', '--peer-urls', url));
-  const learner = (): Slot | undefined => world.core.slots.find((s) => s.name === name);
+  const learner = (): SimMember | undefined => sim.core.slots.find((s) => s.name === name);
   yield until(() => (learner()?.status?.applied ?? 0) >= (first.status?.applied ?? Infinity) - 5, 10 * SECOND, {
     type: 'start-member',
     node: name,
     changes: {},
   });
   for (;;) {
-    const leader = leaderSlot(world.core);
-    const others = world.core.slots.filter((s) => s !== leader && s.name !== name);
+    const leader = leaderSimMember(sim.core);
+    const others = sim.core.slots.filter((s) => s !== leader && s.name !== name);
     if (leader !== undefined)
       yield pause(between(random, 3 * SECOND, 5 * SECOND), { type: 'partition', sides: [[leader.name, name], others.map((s) => s.name)] });
-    yield led(world);
+    yield led(sim);
     yield pause(between(random, SECOND, 2 * SECOND));
   }
 }

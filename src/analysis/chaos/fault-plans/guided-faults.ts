@@ -5,10 +5,10 @@
  */
 
 import type { Prng } from '#base/prng.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import { leaderSlot } from '#sim/state/names.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 type Command = TimedCommand['command'];
 
@@ -19,7 +19,7 @@ export interface GuidedStep {
   readonly micros: number;
 }
 
-export type GuidedPlan = (world: World, random: Prng) => Generator<GuidedStep, void, void>;
+export type GuidedPlan = (sim: Simulator, random: Prng) => Generator<GuidedStep, void, void>;
 
 export const SECOND = 1_000_000;
 const never = (): boolean => false;
@@ -27,26 +27,26 @@ export const pause = (micros: number, ...commands: readonly Command[]): GuidedSt
 export const until = (holds: () => boolean, micros: number, ...commands: readonly Command[]): GuidedStep => ({ commands, holds, micros });
 export const between = (random: Prng, low: number, high: number): number => low + random.nextBelow(high - low + 1);
 
-const apart = (slots: readonly Slot[]): Command => ({ type: 'partition', sides: slots.map((s) => [s.name]) });
-const together = (slots: readonly Slot[], chosen: readonly Slot[]): Command => ({
+const apart = (slots: readonly SimMember[]): Command => ({ type: 'partition', sides: slots.map((s) => [s.name]) });
+const together = (slots: readonly SimMember[], chosen: readonly SimMember[]): Command => ({
   type: 'partition',
   sides: [chosen.map((s) => s.name), ...slots.filter((s) => !chosen.includes(s)).map((s) => [s.name])],
 });
-const leads = (slot: Slot): boolean => slot.status?.role === 'leader';
-const termOf = (slot: Slot): number => slot.status?.term ?? 0;
-const commitOf = (slot: Slot): number => slot.status?.commit ?? 0;
+const leads = (slot: SimMember): boolean => slot.status?.role === 'leader';
+const termOf = (slot: SimMember): number => slot.status?.term ?? 0;
+const commitOf = (slot: SimMember): number => slot.status?.commit ?? 0;
 
 /**
  * Figure 8 of the paper, over and over: a leader keeps entries to itself, another is elected and keeps its first one to
  * itself, the old one comes back and spreads its entries, and falls at the moment when it takes one of them for
  * committed.
  */
-export function* figureEight(world: World, random: Prng): Generator<GuidedStep, void, void> {
-  const { slots } = world.core;
+export function* figureEight(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
+  const { slots } = sim.core;
   for (;;) {
-    yield until(() => leaderSlot(world.core) !== undefined, 10 * SECOND, { type: 'heal' });
+    yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, { type: 'heal' });
     yield pause(between(random, 200_000, 1_500_000));
-    const old = leaderSlot(world.core);
+    const old = leaderSimMember(sim.core);
     if (old === undefined) continue;
     const others = slots.filter((s) => s !== old);
     // Writers that have it for their endpoint fill its log.
@@ -75,9 +75,9 @@ export function* figureEight(world: World, random: Prng): Generator<GuidedStep, 
  * One term, two candidates that do not hear of each other, and a voter that dies after its vote for the first and is
  * back in time for the second.
  */
-export function* doubleVote(world: World, random: Prng): Generator<GuidedStep, void, void> {
-  const { slots } = world.core;
-  const cut = (from: Slot, to: Slot, both: boolean): Command => ({
+export function* doubleVote(sim: Simulator, random: Prng): Generator<GuidedStep, void, void> {
+  const { slots } = sim.core;
+  const cut = (from: SimMember, to: SimMember, both: boolean): Command => ({
     type: 'link',
     from: from.name,
     to: to.name,
@@ -85,9 +85,9 @@ export function* doubleVote(world: World, random: Prng): Generator<GuidedStep, v
     settings: { cut: true },
   });
   for (;;) {
-    yield until(() => leaderSlot(world.core) !== undefined, 10 * SECOND, { type: 'heal' });
+    yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, { type: 'heal' });
     yield pause(between(random, 1_000_000, 2_000_000));
-    const leader = leaderSlot(world.core);
+    const leader = leaderSimMember(sim.core);
     const shuffled = shuffle(slots, random);
     // The old leader's log may be ahead: as the second candidate it is voted for all the same.
     const others = shuffled.filter((s) => s !== leader);

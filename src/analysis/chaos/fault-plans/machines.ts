@@ -7,40 +7,40 @@ import { operator } from '#analysis/chaos/fault-plans/membership.ts';
 import type { Prng } from '#base/prng.ts';
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
 import type { ClientActor } from '#sim/state/client.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import { leaderSlot } from '#sim/state/names.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import { isRunning } from '#sim/state/world-core.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 type Command = TimedCommand['command'];
 
 const pick = <T>(random: Prng, list: readonly T[]): T | undefined => (list.length === 0 ? undefined : list[random.nextBelow(list.length)]);
-const running = ({ core }: World): readonly Slot[] => core.slots.filter(isRunning);
+const running = ({ core }: Simulator): readonly SimMember[] => core.slots.filter(isRunning);
 
 /** A process is to die when it comes to a named point. */
-export function crashPoint(world: World, random: Prng): readonly Command[] {
-  const slot = pick(random, running(world));
+export function crashPoint(sim: Simulator, random: Prng): readonly Command[] {
+  const slot = pick(random, running(sim));
   const at = pick(random, CRASH_POINT_NAMES);
   return slot === undefined || at === undefined ? [] : [{ type: 'kill', nodes: [slot.name], powerLoss: random.nextBelow(2) === 0, at }];
 }
 
 /** A disk is full, or its flush fails, until it is mended. */
-export function failDisk(world: World, random: Prng, what: 'full' | 'failFsync'): readonly Command[] {
-  const slot = pick(random, running(world));
+export function failDisk(sim: Simulator, random: Prng, what: 'full' | 'failFsync'): readonly Command[] {
+  const slot = pick(random, running(sim));
   return slot === undefined ? [] : [{ type: 'disk', nodes: [slot.name], settings: { [what]: true } }];
 }
 
 /** Disks that fail are mended, all of them. */
-export function mendDisks({ core, options }: World): readonly Command[] {
+export function healDisks({ core, options }: Simulator): readonly Command[] {
   const failing = core.slots.filter(({ disk }) => disk.full || disk.failFsync).map(({ name }) => name);
   const settings = { walLatency: options.walLatency, backendLatency: options.backendLatency, full: false, failFsync: false };
   return failing.length === 0 ? [] : [{ type: 'disk', nodes: failing, settings }];
 }
 
 /** A machine loses power in the middle of a write. */
-export function tear(world: World, random: Prng): readonly Command[] {
-  const slot = pick(random, running(world));
+export function tear(sim: Simulator, random: Prng): readonly Command[] {
+  const slot = pick(random, running(sim));
   if (slot === undefined) return [];
   const nodes = [slot.name];
   return [
@@ -50,9 +50,9 @@ export function tear(world: World, random: Prng): readonly Command[] {
 }
 
 /** A bit of a follower's log is flipped: of one at a time, and only where the others are a majority. */
-export function flipBit(world: World, random: Prng): readonly Command[] {
-  const { slots } = world.core;
-  const leader = leaderSlot(world.core);
+export function flipBit(sim: Simulator, random: Prng): readonly Command[] {
+  const { slots } = sim.core;
+  const leader = leaderSimMember(sim.core);
   const voters = leader?.status?.voters.length ?? 0;
   if (voters < 3 || slots.some(({ disk }) => disk.isCorrupt)) return [];
   const slot = pick(
@@ -63,26 +63,26 @@ export function flipBit(world: World, random: Prng): readonly Command[] {
 }
 
 /** Whether a member of the cluster has a damaged log. */
-export function hasDamaged({ core }: World): boolean {
-  const ids = new Set(leaderSlot(core)?.cluster?.members.map(({ id }) => id));
+export function hasDamaged({ core }: Simulator): boolean {
+  const ids = new Set(leaderSimMember(core)?.cluster?.members.map(({ id }) => id));
   return core.slots.some(({ disk, status }) => disk.isCorrupt && ids.has(status?.id.toString(16) ?? ''));
 }
 
 /** A member that refused its damaged log is removed, so that it can be added again with an empty disk. */
-export function giveUpDamaged(world: World): readonly Command[] {
-  const leader = leaderSlot(world.core);
+export function giveUpDamaged(sim: Simulator): readonly Command[] {
+  const leader = leaderSimMember(sim.core);
   const ids = new Set(leader?.cluster?.members.map(({ id }) => id));
-  const damaged = world.core.slots.find(
+  const damaged = sim.core.slots.find(
     ({ disk, life, status }) => disk.isCorrupt && life === 'crashed' && ids.has(status?.id.toString(16) ?? ''),
   );
   return leader === undefined || damaged === undefined
     ? []
-    : operator(world, leader, 'member', 'remove', damaged.status?.id.toString(16) ?? '');
+    : operator(sim, leader, 'member', 'remove', damaged.status?.id.toString(16) ?? '');
 }
 
 /** Flushes, commits or a link that are slow now and then, or a link that carries little. */
-export function slowness(world: World, random: Prng): readonly Command[] {
-  const { slots } = world.core;
+export function slowness(sim: Simulator, random: Prng): readonly Command[] {
+  const { slots } = sim.core;
   const slot = pick(random, slots);
   const to = pick(random, slots);
   if (slot === undefined || to === undefined) return [];
@@ -98,8 +98,8 @@ export function slowness(world: World, random: Prng): readonly Command[] {
 }
 
 /** One Raft message in flight is dropped, sent twice or held up. */
-export function oneMessage(world: World, random: Prng): readonly Command[] {
-  const flights = world.core.agenda
+export function oneMessage(sim: Simulator, random: Prng): readonly Command[] {
+  const flights = sim.core.agenda
     .entries()
     .flatMap(({ item }) => (item.type === 'peer' && item.flight.lost === undefined ? [item.flight] : []));
   const flight = pick(random, flights);
@@ -114,8 +114,8 @@ export function oneMessage(world: World, random: Prng): readonly Command[] {
 }
 
 /** A member's clock runs at another rate, or jumps; or all are right again. */
-export function clock(world: World, random: Prng, rateMax: number): readonly Command[] {
-  const slot = pick(random, world.core.slots);
+export function clock(sim: Simulator, random: Prng, rateMax: number): readonly Command[] {
+  const slot = pick(random, sim.core.slots);
   if (slot === undefined) return [];
   const dice = random.nextBelow(4);
   if (dice === 0) return [{ type: 'clock', nodes: ['all'], rate: 1 }];
@@ -132,8 +132,8 @@ export const timers = (random: Prng): readonly Command[] => [
 const LOAD = new Set(['traffic', 'watcher', 'v2-traffic']);
 
 /** A client is frozen, thawed, killed (another takes its place) or cut off from a member. */
-export function clientFault(world: World, random: Prng): readonly Command[] {
-  const { clients, slots } = world.core;
+export function clientFault(sim: Simulator, random: Prng): readonly Command[] {
+  const { clients, slots } = sim.core;
   const load = [...clients.values()].filter((client) => loadOf(client) !== undefined);
   const frozen = load.filter((client) => client.frozen);
   if (frozen.length > 0 && random.nextBelow(2) === 0) return [{ type: 'thaw', nodes: frozen.map(({ name }) => name) }];
@@ -145,7 +145,7 @@ export function clientFault(world: World, random: Prng): readonly Command[] {
     case 0:
       return [{ type: 'freeze', nodes: [client.name] }];
     case 1: {
-      const name = `${client.name.replace(/_.*/, '')}_${world.now}`; // a name that a scenario can be written with
+      const name = `${client.name.replace(/_.*/, '')}_${sim.now}`; // a name that a scenario can be written with
       const argv = process.argv.map((word) => (word === client.name ? name : word));
       return [
         { type: 'kill', nodes: [client.name], powerLoss: false },
@@ -160,10 +160,10 @@ export function clientFault(world: World, random: Prng): readonly Command[] {
 const loadOf = ({ processes }: ClientActor) => [...processes.values()].find(({ argv }) => LOAD.has(argv[0] ?? ''));
 
 /** What an operator does now and then: defragments a member. */
-export function maintenance(world: World, random: Prng): readonly Command[] {
+export function maintenance(sim: Simulator, random: Prng): readonly Command[] {
   const slot = pick(
     random,
-    world.core.slots.filter(({ life }) => life === 'up'),
+    sim.core.slots.filter(({ life }) => life === 'up'),
   );
-  return slot === undefined ? [] : operator(world, slot, 'defrag');
+  return slot === undefined ? [] : operator(sim, slot, 'defrag');
 }

@@ -9,12 +9,12 @@ import { endpointOf } from '#base/text/member-urls.ts';
 import type { Prng } from '#base/prng.ts';
 import type { RemoteCluster, RemoteMember } from '#etcd/server/contract/step.ts';
 import { SLOTS_MAX } from '#sim/world/launch.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import { leaderSlot } from '#sim/state/names.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { leaderSimMember } from '#sim/state/names.ts';
 import { placeOf } from '#sim/run/options.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import { isRunning } from '#sim/state/world-core.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 type Command = TimedCommand['command'];
 
@@ -22,46 +22,47 @@ type Command = TimedCommand['command'];
 const EXTRA_MEMBERS = 2;
 
 /** An `etcdctl` command of the operator, asked of a member. */
-export function operator(world: World, asked: Slot, ...words: readonly string[]): readonly Command[] {
+export function operator(sim: Simulator, asked: SimMember, ...words: readonly string[]): readonly Command[] {
   const endpoint = endpointOf(asked.config.clientUrls[0] ?? '');
   const argv = ['etcdctl', '--endpoints', endpoint, ...words];
   // A client of its own each time: so a line of a scenario can stand for it.
-  const name = `operator-${world.now}`;
+  const name = `operator-${sim.now}`;
   return [{ type: 'start', process: name, client: name, argv, env: {}, stdin: undefined, columns: 0 }];
 }
 
-const idOf = (slot: Slot): string => slot.status?.id.toString(16) ?? '';
+const idOf = (slot: SimMember): string => slot.status?.id.toString(16) ?? '';
 const isStarted = ({ name }: RemoteMember): boolean => name !== '';
 
 /** What to do next to the membership, by the leader's word of it; nothing without a leader. */
-export function changeMembership(world: World, random: Prng): readonly Command[] {
-  const leader = leaderSlot(world.core);
+export function changeMembership(sim: Simulator, random: Prng): readonly Command[] {
+  const leader = leaderSimMember(sim.core);
   const cluster = leader?.cluster;
   if (leader === undefined || cluster === undefined) return [];
   const dice = random.nextFloat();
   const waiting = cluster.members.find((member) => !isStarted(member));
-  if (waiting !== undefined) return dice < 0.75 ? start(world, cluster, waiting) : remove(world, leader, waiting);
+  if (waiting !== undefined) return dice < 0.75 ? start(sim, cluster, waiting) : remove(sim, leader, waiting);
   const learner = cluster.members.find(({ isLearner }) => isLearner);
-  if (learner !== undefined && dice < 0.7) return operator(world, anybody(world, random) ?? leader, 'member', 'promote', learner.id);
+  if (learner !== undefined && dice < 0.7) return operator(sim, anybody(sim, random) ?? leader, 'member', 'promote', learner.id);
   const voters = cluster.members.filter(({ isLearner }) => !isLearner);
-  const { nodes } = world.options;
+  const { nodes } = sim.options;
   const shrinks = voters.length >= nodes + EXTRA_MEMBERS || (voters.length > 2 && dice < (voters.length > nodes ? 0.65 : 0.4));
-  if (!shrinks) return add(world, leader, cluster, random);
+  if (!shrinks) return add(sim, leader, cluster, random);
   const leading = cluster.members.find(({ id }) => id === idOf(leader));
   const victim = random.nextBelow(3) === 0 ? leading : voters[random.nextBelow(voters.length)];
-  return victim === undefined ? [] : remove(world, leader, victim);
+  return victim === undefined ? [] : remove(sim, leader, victim);
 }
 
-const remove = (world: World, leader: Slot, { id }: RemoteMember): readonly Command[] => operator(world, leader, 'member', 'remove', id);
+const remove = (sim: Simulator, leader: SimMember, { id }: RemoteMember): readonly Command[] =>
+  operator(sim, leader, 'member', 'remove', id);
 
-function anybody({ core }: World, random: Prng): Slot | undefined {
+function anybody({ core }: Simulator, random: Prng): SimMember | undefined {
   const up = core.slots.filter((slot) => slot.life === 'up');
   return up[random.nextBelow(Math.max(1, up.length))];
 }
 
 /** A new member on a machine of its own, or on one whose member was removed. */
-function add(world: World, leader: Slot, cluster: RemoteCluster, random: Prng): readonly Command[] {
-  const { slots } = world.core;
+function add(sim: Simulator, leader: SimMember, cluster: RemoteCluster, random: Prng): readonly Command[] {
+  const { slots } = sim.core;
   const free = slots.filter(
     (slot) => !isRunning(slot) && !cluster.members.some(({ peerUrls }) => peerUrls.includes(slot.config.peerUrls[0] ?? '')),
   );
@@ -71,27 +72,27 @@ function add(world: World, leader: Slot, cluster: RemoteCluster, random: Prng): 
   const [url] = place?.peerUrls ?? [];
   if (place === undefined || url === undefined) return [];
   const kind = random.nextBelow(2) === 0 ? ['--learner'] : [];
-  return operator(world, leader, 'member', 'add', place.name, '--peer-urls', url, ...kind);
+  return operator(sim, leader, 'member', 'add', place.name, '--peer-urls', url, ...kind);
 }
 
 /** Starts the members that were added and never started, by the word of whoever runs. */
-export function startAdded(world: World): readonly Command[] {
-  const running = leaderSlot(world.core) ?? world.core.slots.find((slot) => slot.life === 'up' && slot.cluster !== undefined);
+export function startAdded(sim: Simulator): readonly Command[] {
+  const running = leaderSimMember(sim.core) ?? sim.core.slots.find((slot) => slot.life === 'up' && slot.cluster !== undefined);
   const cluster = running?.cluster;
   const waiting = cluster?.members.find((member) => !isStarted(member));
   if (cluster === undefined || waiting === undefined) return [];
-  const isUp = world.core.slots.some(
+  const isUp = sim.core.slots.some(
     ({ life, config }) => life !== 'dead' && life !== 'crashed' && config.peerUrls.some((url) => waiting.peerUrls.includes(url)),
   );
-  return isUp ? [] : start(world, cluster, waiting);
+  return isUp ? [] : start(sim, cluster, waiting);
 }
 
 /**
  * Starts a member that was added. Data of another member on its machine is thrown away before, which only an operator
  * may do who knows that it was removed: its address was given to the new one, so it was.
  */
-function start(world: World, cluster: RemoteCluster, member: RemoteMember): readonly Command[] {
-  const { slots } = world.core;
+function start(sim: Simulator, cluster: RemoteCluster, member: RemoteMember): readonly Command[] {
+  const { slots } = sim.core;
   const number = slots.findIndex((slot) => slot.config.peerUrls.some((url) => member.peerUrls.includes(url)));
   const slot = slots[number];
   if (slot === undefined) return [{ type: 'start-member', node: placeOf(slots.length + 1, SLOTS_MAX).name, changes: {} }];
@@ -106,7 +107,7 @@ function start(world: World, cluster: RemoteCluster, member: RemoteMember): read
  * GetClusterFromRemotePeers). Where the cluster needs the new one's vote nobody can tell it: an operator stops those
  * that lag for a moment (found with 1 member, seed 1516).
  */
-function withoutStale(slots: readonly Slot[], cluster: RemoteCluster, begin: readonly Command[]): readonly Command[] {
+function withoutStale(slots: readonly SimMember[], cluster: RemoteCluster, begin: readonly Command[]): readonly Command[] {
   const stale = slots.filter(
     (slot) => slot.life === 'up' && slot.cluster !== undefined && slot.cluster.members.length !== cluster.members.length,
   );

@@ -20,7 +20,7 @@ import {
   giveUpDamaged,
   hasDamaged,
   maintenance,
-  mendDisks,
+  healDisks,
   oneMessage,
   slowness as slow,
   tear,
@@ -30,10 +30,10 @@ import { changeMembership, operator } from '#analysis/chaos/fault-plans/membersh
 import { points } from '#analysis/chaos/fault-plans/points-plan.ts';
 import { seldom, SELDOM_CLOCK_RATE_MAX } from '#analysis/chaos/fault-plans/seldom-plan.ts';
 import type { Prng } from '#base/prng.ts';
-import { leaderSlot } from '#sim/state/names.ts';
+import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import type { World } from '#sim/world/world.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 type Command = TimedCommand['command'];
 
@@ -234,11 +234,11 @@ export function quietMicros(mix: FaultMix, random: Prng): number {
 }
 
 /** Commands to submit now, in order; empty if the drawn fault fits nobody. */
-export function drawFault(mix: FaultMix, world: World, random: Prng): readonly Command[] {
-  const { slots } = world.core;
+export function drawFault(mix: FaultMix, sim: Simulator, random: Prng): readonly Command[] {
+  const { slots } = sim.core;
   const up = slots.filter((s) => s.life === 'up');
   const running = slots.filter((s) => s.life === 'up' || s.life === 'frozen');
-  const on = (list: readonly Slot[], make: (nodes: readonly string[]) => Command): readonly Command[] => {
+  const on = (list: readonly SimMember[], make: (nodes: readonly string[]) => Command): readonly Command[] => {
     const slot = pick(random, list);
     return slot === undefined ? [] : [make([slot.name])];
   };
@@ -270,21 +270,21 @@ export function drawFault(mix: FaultMix, world: World, random: Prng): readonly C
     [mix.timeout, () => on(up, (nodes) => ({ type: 'timeout', nodes }))],
     [mix.blink, () => blink(up, random)],
     [mix.slowDisk, () => on(slots, (nodes) => ({ type: 'disk', nodes, settings: { walLatency: slowness(random) } }))],
-    [mix.transfer, () => transfer(world, random)],
+    [mix.transfer, () => transfer(sim, random)],
     // An operator with a damaged member replaces that one first: another removal might leave no quorum of sound ones.
-    [mix.reconfigure, () => (hasDamaged(world) ? giveUpDamaged(world) : changeMembership(world, random))],
-    [mix.crashPoint, () => crashPoint(world, random)],
-    [mix.full, () => failDisk(world, random, 'full')],
-    [mix.failFsync, () => failDisk(world, random, 'failFsync')],
-    [mix.mendDisks, () => mendDisks(world)],
-    [mix.tear, () => tear(world, random)],
-    [mix.flipBit, () => [...flipBit(world, random), ...giveUpDamaged(world)]],
-    [mix.slowness, () => slow(world, random)],
-    [mix.oneMessage, () => oneMessage(world, random)],
-    [mix.clock, () => clock(world, random, mix.clockRateMax)],
+    [mix.reconfigure, () => (hasDamaged(sim) ? giveUpDamaged(sim) : changeMembership(sim, random))],
+    [mix.crashPoint, () => crashPoint(sim, random)],
+    [mix.full, () => failDisk(sim, random, 'full')],
+    [mix.failFsync, () => failDisk(sim, random, 'failFsync')],
+    [mix.mendDisks, () => healDisks(sim)],
+    [mix.tear, () => tear(sim, random)],
+    [mix.flipBit, () => [...flipBit(sim, random), ...giveUpDamaged(sim)]],
+    [mix.slowness, () => slow(sim, random)],
+    [mix.oneMessage, () => oneMessage(sim, random)],
+    [mix.clock, () => clock(sim, random, mix.clockRateMax)],
     [mix.timers, () => timers(random)],
-    [mix.client, () => clientFault(world, random)],
-    [mix.maintenance, () => maintenance(world, random)],
+    [mix.client, () => clientFault(sim, random)],
+    [mix.maintenance, () => maintenance(sim, random)],
   ];
   let left = random.nextFloat() * faults.reduce((sum, [weight]) => sum + weight, 0);
   for (const [weight, draw] of faults) {
@@ -300,19 +300,23 @@ const slowness = (random: Prng): { readonly minMicros: number; readonly maxMicro
 };
 
 /** Somebody asks the leader to hand over to another member, which may be dead, cut off or behind. */
-function transfer(world: World, random: Prng): readonly Command[] {
-  const leader = leaderSlot(world.core);
-  const others = world.core.slots.filter((s) => s !== leader);
+function transfer(sim: Simulator, random: Prng): readonly Command[] {
+  const leader = leaderSimMember(sim.core);
+  const others = sim.core.slots.filter((s) => s !== leader);
   const target = pick(random, others)?.status?.id;
-  return leader === undefined || target === undefined ? [] : operator(world, leader, 'move-leader', target.toString(16));
+  return leader === undefined || target === undefined ? [] : operator(sim, leader, 'move-leader', target.toString(16));
 }
 
-function partition(slots: readonly Slot[], random: Prng): readonly Command[] {
+function partition(slots: readonly SimMember[], random: Prng): readonly Command[] {
   const side = slots.filter(() => random.nextBelow(2) === 0).map((s) => s.name);
   return side.length === 0 || side.length === slots.length ? [] : [{ type: 'partition', sides: [side] }];
 }
 
-function link(slots: readonly Slot[], random: Prng, settings: Extract<Command, { readonly type: 'link' }>['settings']): readonly Command[] {
+function link(
+  slots: readonly SimMember[],
+  random: Prng,
+  settings: Extract<Command, { readonly type: 'link' }>['settings'],
+): readonly Command[] {
   const from = pick(random, slots);
   const to = pick(random, slots);
   return from === undefined || to === undefined || from === to
@@ -321,7 +325,7 @@ function link(slots: readonly Slot[], random: Prng, settings: Extract<Command, {
 }
 
 /** A member is made to campaign, and one that may just have voted dies and comes back. */
-function blink(up: readonly Slot[], random: Prng): readonly Command[] {
+function blink(up: readonly SimMember[], random: Prng): readonly Command[] {
   const slot = pick(random, up);
   if (slot === undefined) return [];
   const nodes = [slot.name];

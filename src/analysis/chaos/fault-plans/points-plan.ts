@@ -10,14 +10,14 @@ import { changeMembership, operator } from '#analysis/chaos/fault-plans/membersh
 import { disturb, leftBehind, mend, CALM_MICROS } from '#analysis/chaos/fault-plans/seldom-plan.ts';
 import { CRASH_POINTS, CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { Prng } from '#base/prng.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import { leaderSlot } from '#sim/state/names.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 type Command = TimedCommand['command'];
 type Steps = Generator<GuidedStep, void, void>;
-type FaultScript = (world: World, random: Prng) => Steps;
+type FaultScript = (sim: Simulator, random: Prng) => Steps;
 
 /** etcd ends streams that need a leader after three looks without one, an election timeout apart. */
 const LOOKS_WITHOUT_LEADER = 4;
@@ -25,10 +25,10 @@ const LOOKS_WITHOUT_LEADER = 4;
 const POINT_MICROS = 4 * SECOND;
 
 const pick = <T>(random: Prng, list: readonly T[]): T | undefined => (list.length === 0 ? undefined : list[random.nextBelow(list.length)]);
-const up = ({ core }: World): readonly Slot[] => core.slots.filter(({ life }) => life === 'up');
-const followers = (world: World): readonly Slot[] => up(world).filter((slot) => slot !== leaderSlot(world.core));
+const up = ({ core }: Simulator): readonly SimMember[] => core.slots.filter(({ life }) => life === 'up');
+const followers = (sim: Simulator): readonly SimMember[] => up(sim).filter((slot) => slot !== leaderSimMember(sim.core));
 
-const deathOf = (slot: Slot, at: CrashPoint, random: Prng): Command => ({
+const deathOf = (slot: SimMember, at: CrashPoint, random: Prng): Command => ({
   type: 'kill',
   nodes: [slot.name],
   powerLoss: random.nextBelow(2) === 0,
@@ -36,68 +36,68 @@ const deathOf = (slot: Slot, at: CrashPoint, random: Prng): Command => ({
 });
 
 /** Whose process comes to a point: a leader or a follower where only one of them does. */
-function memberReaching(world: World, at: CrashPoint, random: Prng): Slot | undefined {
-  if (at === 'raftBeforeLeaderSend') return leaderSlot(world.core);
-  return pick(random, at === 'raftBeforeFollowerSend' ? followers(world) : up(world));
+function memberReaching(sim: Simulator, at: CrashPoint, random: Prng): SimMember | undefined {
+  if (at === 'raftBeforeLeaderSend') return leaderSimMember(sim.core);
+  return pick(random, at === 'raftBeforeFollowerSend' ? followers(sim) : up(sim));
 }
 
 /** A member dies at a point of its own work, a defragmentation that is asked of it included. */
-function* diesAt(world: World, random: Prng, at: CrashPoint): Steps {
-  const slot = memberReaching(world, at, random);
+function* diesAt(sim: Simulator, random: Prng, at: CrashPoint): Steps {
+  const slot = memberReaching(sim, at, random);
   if (slot === undefined) return;
-  const asked = CRASH_POINTS[at].area === 'defragmentation' ? operator(world, slot, 'defrag') : [];
+  const asked = CRASH_POINTS[at].area === 'defragmentation' ? operator(sim, slot, 'defrag') : [];
   yield until(() => slot.life === 'dead', POINT_MICROS, deathOf(slot, at, random), ...asked);
 }
 
 /** A member dies while a change of the membership is applied. */
-function* diesInChange(world: World, random: Prng, at: CrashPoint): Steps {
+function* diesInChange(sim: Simulator, random: Prng, at: CrashPoint): Steps {
   yield pause(CALM_MICROS);
-  const slot = pick(random, up(world));
+  const slot = pick(random, up(sim));
   if (slot === undefined) return;
-  yield until(() => slot.life === 'dead', POINT_MICROS, deathOf(slot, at, random), ...changeMembership(world, random));
+  yield until(() => slot.life === 'dead', POINT_MICROS, deathOf(slot, at, random), ...changeMembership(sim, random));
 }
 
 /** An assertion fails in a member. */
-function* failsAssertion(world: World, random: Prng): Steps {
-  const slot = pick(random, up(world));
+function* failsAssertion(sim: Simulator, random: Prng): Steps {
+  const slot = pick(random, up(sim));
   if (slot !== undefined) yield pause(between(random, SECOND / 2, SECOND), { type: 'crash', nodes: [slot.name] });
 }
 
 /** All machines lose power at once. */
-function* blackout(world: World): Steps {
-  const nodes = up(world).map(({ name }) => name);
+function* blackout(sim: Simulator): Steps {
+  const nodes = up(sim).map(({ name }) => name);
   if (nodes.length > 0) yield pause(SECOND / 2, { type: 'kill', nodes, powerLoss: true });
 }
 
 /** A bit of a follower's log is flipped; it refuses to start, and is removed and added again. */
-function* flips(world: World, random: Prng): Steps {
-  const flip = flipBit(world, random);
+function* flips(sim: Simulator, random: Prng): Steps {
+  const flip = flipBit(sim, random);
   const [nodes] = flip.flatMap((command) => (command.type === 'disk' ? [command.nodes] : []));
   if (nodes === undefined) return;
   yield pause(SECOND, ...flip, { type: 'kill', nodes, powerLoss: false });
-  yield pause(CALM_MICROS, ...mend(world));
-  for (let tries = 3; hasDamaged(world) && tries > 0; tries--) yield pause(2 * SECOND, ...giveUpDamaged(world));
+  yield pause(CALM_MICROS, ...mend(sim));
+  for (let tries = 3; hasDamaged(sim) && tries > 0; tries--) yield pause(2 * SECOND, ...giveUpDamaged(sim));
 }
 
 /** Somebody is alone for so long that its clients' watches end for want of a leader. */
-function* withoutLeader(world: World, random: Prng): Steps {
-  const slot = pick(random, followers(world));
-  const micros = LOOKS_WITHOUT_LEADER * world.options.electionMicros + 2 * SECOND;
+function* withoutLeader(sim: Simulator, random: Prng): Steps {
+  const slot = pick(random, followers(sim));
+  const micros = LOOKS_WITHOUT_LEADER * sim.options.electionMicros + 2 * SECOND;
   if (slot !== undefined) yield pause(micros, { type: 'isolate', nodes: [slot.name] });
 }
 
 /** The leader is deposed with writes under way. */
-function* losesLeadership(world: World, random: Prng): Steps {
-  const leader = leaderSlot(world.core);
-  if (leader === undefined || world.core.slots.length < 2) return;
-  yield pause(3 * world.options.electionMicros, { type: 'isolate', nodes: [leader.name] });
+function* losesLeadership(sim: Simulator, random: Prng): Steps {
+  const leader = leaderSimMember(sim.core);
+  if (leader === undefined || sim.core.slots.length < 2) return;
+  yield pause(3 * sim.options.electionMicros, { type: 'isolate', nodes: [leader.name] });
   yield pause(between(random, SECOND, 2 * SECOND), { type: 'heal' });
 }
 
 const scriptOf = (at: CrashPoint): FaultScript => {
   const { area } = CRASH_POINTS[at];
-  if (area === 'snapshot') return (world, random) => leftBehind(world, random, at);
-  return (world, random) => (area === 'membership' ? diesInChange : diesAt)(world, random, at);
+  if (area === 'snapshot') return (sim, random) => leftBehind(sim, random, at);
+  return (sim, random) => (area === 'membership' ? diesInChange : diesAt)(sim, random, at);
 };
 const SCRIPTS: readonly FaultScript[] = [
   ...CRASH_POINT_NAMES.map(scriptOf),
@@ -116,13 +116,13 @@ function shuffled<T>(list: readonly T[], random: Prng): readonly T[] {
 }
 
 /** The plan of the mix `points`. */
-export function* points(world: World, random: Prng): Steps {
+export function* points(sim: Simulator, random: Prng): Steps {
   for (;;) {
     for (const tell of shuffled(SCRIPTS, random)) {
-      yield until(() => leaderSlot(world.core) !== undefined, 10 * SECOND, ...mend(world));
-      if (random.nextBelow(3) === 0) yield pause(between(random, 0, SECOND / 2), ...disturb(world, random));
-      yield* tell(world, random);
-      yield pause(between(random, SECOND / 10, SECOND), ...mend(world));
+      yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, ...mend(sim));
+      if (random.nextBelow(3) === 0) yield pause(between(random, 0, SECOND / 2), ...disturb(sim, random));
+      yield* tell(sim, random);
+      yield pause(between(random, SECOND / 10, SECOND), ...mend(sim));
     }
   }
 }

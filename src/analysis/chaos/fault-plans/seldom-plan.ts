@@ -9,10 +9,10 @@ import { clientFault, clock, maintenance, oneMessage, slowness, timers } from '#
 import { changeMembership, startAdded } from '#analysis/chaos/fault-plans/membership.ts';
 import { CRASH_POINTS, CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { Prng } from '#base/prng.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import { leaderSlot } from '#sim/state/names.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 type Command = TimedCommand['command'];
 type Steps = Generator<GuidedStep, void, void>;
@@ -32,14 +32,14 @@ const SNAPSHOT_POINTS = pointsOf('snapshot');
 const MEMBERSHIP_POINTS = pointsOf('membership');
 
 /** Members that a change removed, or that run without anybody's word, are left as they are. */
-const cluster = (world: World): readonly Slot[] => {
-  const ids = new Set(leaderSlot(world.core)?.cluster?.members.map(({ id }) => id));
-  return world.core.slots.filter((slot) => ids.has(slot.status?.id.toString(16) ?? ''));
+const cluster = (sim: Simulator): readonly SimMember[] => {
+  const ids = new Set(leaderSimMember(sim.core)?.cluster?.members.map(({ id }) => id));
+  return sim.core.slots.filter((slot) => ids.has(slot.status?.id.toString(16) ?? ''));
 };
 
 /** Everything is connected and in time, everybody who died runs. */
-export function mend(world: World): readonly Command[] {
-  const named = (life: Slot['life']) => world.core.slots.filter((slot) => slot.life === life).map(({ name }) => name);
+export function mend(sim: Simulator): readonly Command[] {
+  const named = (life: SimMember['life']) => sim.core.slots.filter((slot) => slot.life === life).map(({ name }) => name);
   const dead = named('dead');
   const frozen = named('frozen');
   return [
@@ -47,23 +47,23 @@ export function mend(world: World): readonly Command[] {
     { type: 'clock', nodes: ['all'], rate: 1 },
     ...(dead.length === 0 ? [] : [{ type: 'restart', nodes: dead } as const]),
     ...(frozen.length === 0 ? [] : [{ type: 'thaw', nodes: frozen } as const]),
-    ...startAdded(world),
+    ...startAdded(sim),
   ];
 }
 
 /** One fault of another kind, so that the planned faults do not happen in a calm cluster alone. */
-export function disturb(world: World, random: Prng): readonly Command[] {
+export function disturb(sim: Simulator, random: Prng): readonly Command[] {
   switch (random.nextBelow(6)) {
     case 0:
-      return oneMessage(world, random);
+      return oneMessage(sim, random);
     case 1:
-      return clientFault(world, random);
+      return clientFault(sim, random);
     case 2:
-      return slowness(world, random);
+      return slowness(sim, random);
     case 3:
-      return clock(world, random, SELDOM_CLOCK_RATE_MAX);
+      return clock(sim, random, SELDOM_CLOCK_RATE_MAX);
     case 4:
-      return maintenance(world, random);
+      return maintenance(sim, random);
     default:
       return timers(random);
   }
@@ -73,51 +73,51 @@ export function disturb(world: World, random: Prng): readonly Command[] {
  * A member of the cluster misses more than the log keeps, and is to die at some point of the snapshot that it gets
  * then, or at the chosen one.
  */
-export function* leftBehind(world: World, random: Prng, chosen?: CrashPoint): Steps {
-  const leader = leaderSlot(world.core);
+export function* leftBehind(sim: Simulator, random: Prng, chosen?: CrashPoint): Steps {
+  const leader = leaderSimMember(sim.core);
   const behind = pick(
     random,
-    cluster(world).filter((slot) => slot !== leader && slot.life === 'up'),
+    cluster(sim).filter((slot) => slot !== leader && slot.life === 'up'),
   );
   const at = chosen ?? pick(random, SNAPSHOT_POINTS);
   if (leader === undefined || behind === undefined || at === undefined) return;
   const start = leader.status?.applied ?? 0;
-  const others = world.core.slots.filter((slot) => slot !== behind).map(({ name }) => name);
-  const applied = (): number => leaderSlot(world.core)?.status?.applied ?? 0;
+  const others = sim.core.slots.filter((slot) => slot !== behind).map(({ name }) => name);
+  const applied = (): number => leaderSimMember(sim.core)?.status?.applied ?? 0;
   yield until(() => applied() > start + LEFT_BEHIND_ENTRIES, 20 * SECOND, { type: 'partition', sides: [[behind.name], others] });
   const nodes = [behind.name];
   yield until(
     () => behind.life === 'dead',
     5 * SECOND,
     { type: 'kill', nodes, powerLoss: random.nextBelow(2) === 0, at },
-    ...disturb(world, random),
+    ...disturb(sim, random),
     { type: 'heal' },
   );
 }
 
 /** Some changes of the membership in a row; in every second one somebody is to die in the middle of it. */
-function* changes(world: World, random: Prng): Steps {
+function* changes(sim: Simulator, random: Prng): Steps {
   yield pause(CALM_MICROS);
   for (let left = 2 + random.nextBelow(3); left > 0; left--) {
     const victim = pick(
       random,
-      world.core.slots.filter((slot) => slot.life === 'up'),
+      sim.core.slots.filter((slot) => slot.life === 'up'),
     );
     const at = pick(random, MEMBERSHIP_POINTS);
     const dies = random.nextBelow(2) === 0 && victim !== undefined && at !== undefined;
     const death: readonly Command[] = dies ? [{ type: 'kill', nodes: [victim.name], powerLoss: random.nextBelow(2) === 0, at }] : [];
-    yield pause(between(random, SECOND, 3 * SECOND), ...death, ...changeMembership(world, random));
-    yield pause(between(random, SECOND / 2, SECOND), ...mend(world));
+    yield pause(between(random, SECOND, 3 * SECOND), ...death, ...changeMembership(sim, random));
+    yield pause(between(random, SECOND / 2, SECOND), ...mend(sim));
   }
 }
 
 /** The plan of the mix `seldom`. */
-export function* seldom(world: World, random: Prng): Steps {
+export function* seldom(sim: Simulator, random: Prng): Steps {
   for (;;) {
-    yield until(() => leaderSlot(world.core) !== undefined, 10 * SECOND, ...mend(world));
-    yield pause(between(random, SECOND / 2, 2 * SECOND), ...disturb(world, random));
-    if (random.nextBelow(2) === 0) yield* leftBehind(world, random);
-    else yield* changes(world, random);
-    yield pause(between(random, SECOND / 2, 2 * SECOND), ...mend(world));
+    yield until(() => leaderSimMember(sim.core) !== undefined, 10 * SECOND, ...mend(sim));
+    yield pause(between(random, SECOND / 2, 2 * SECOND), ...disturb(sim, random));
+    if (random.nextBelow(2) === 0) yield* leftBehind(sim, random);
+    else yield* changes(sim, random);
+    yield pause(between(random, SECOND / 2, 2 * SECOND), ...mend(sim));
   }
 }

@@ -4,15 +4,15 @@
 
 import { RunChecks } from '#analysis/chaos/run-checks.ts';
 import { trafficCommands } from '#analysis/chaos/traffic-plan.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, memberConfigs } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 /** Plays it, and gives what the checks saw. */
 export function calmRun(seed: number, micros: number): RunChecks {
@@ -20,7 +20,7 @@ export function calmRun(seed: number, micros: number): RunChecks {
 }
 
 /** The same of a cluster that breaks rules on purpose. @param halfway what is done to it in the middle */
-export function calmCluster(seed: number, micros: number, broken: readonly BrokenRule[], halfway: readonly WorldCommand[] = []) {
+export function calmCluster(seed: number, micros: number, broken: readonly BrokenRule[], halfway: readonly SimCommand[] = []) {
   const options = { ...defaultRunOptions('3.5'), broken };
   const host = createEtcdHost();
   const configs = memberConfigs(seed, options);
@@ -29,8 +29,8 @@ export function calmCluster(seed: number, micros: number, broken: readonly Broke
     host,
     options.profile,
   );
-  const world = World.begin({ spec: newRunSpec(seed, options), programs: LOAD_PROGRAMS, listener: checks.listener });
-  checks.attach(world);
+  const sim = Simulator.begin({ spec: newRunSpec(seed, options), programs: LOAD_PROGRAMS, listener: checks.listener });
+  checks.attach(sim);
   const endpoints = configs.flatMap(({ clientUrls }) => clientUrls).map((url) => url.replace('http://', ''));
   const plan = {
     mix: 'put-delete-lease',
@@ -45,10 +45,10 @@ export function calmCluster(seed: number, micros: number, broken: readonly Broke
     compactsNewest: false,
     requireLeader: false,
   };
-  playUntil(world, host, simTime(3_000_000), (instant) => checks.look(world, instant));
-  for (const command of trafficCommands(plan, endpoints, seed)) world.submit(command);
-  playUntil(world, host, simTime(3_000_000 + micros / 2), (instant) => checks.look(world, instant));
-  for (const command of halfway) world.submit(command);
-  playUntil(world, host, simTime(3_000_000 + micros), (instant) => checks.look(world, instant));
-  return { checks, world, host };
+  advanceTo(sim, host, simTime(3_000_000), (instant) => checks.look(sim, instant));
+  for (const command of trafficCommands(plan, endpoints, seed)) sim.submit(command);
+  advanceTo(sim, host, simTime(3_000_000 + micros / 2), (instant) => checks.look(sim, instant));
+  for (const command of halfway) sim.submit(command);
+  advanceTo(sim, host, simTime(3_000_000 + micros), (instant) => checks.look(sim, instant));
+  return { checks, sim, host };
 }

@@ -80,7 +80,7 @@ export type Answer =
   | { readonly type: 'lease'; readonly revision: number; readonly id: bigint; readonly ttl: bigint }
   | { readonly type: 'done'; readonly revision: number };
 
-export type Outcome =
+export type OperationResult =
   | { readonly type: 'ok'; readonly answer: Answer }
   /** It certainly did nothing. */
   | { readonly type: 'failed'; readonly code: number; readonly message: string }
@@ -95,7 +95,7 @@ export interface Operation {
   /** The member that it was sent to, 0 for nobody. */
   readonly member: number;
   readonly request: Request;
-  readonly outcome: Outcome;
+  readonly outcome: OperationResult;
   readonly invokedAt: number;
   /** When the answer came; Infinity while the outcome is unknown. */
   readonly returnedAt: number;

@@ -14,7 +14,7 @@ import type {
   Answer,
   History,
   Operation,
-  Outcome,
+  OperationResult,
   Request,
   Watch,
   WatchAnswer,
@@ -99,7 +99,7 @@ export class HistoryRecorder {
     return this.#keeps && this.#records >= RECORDS_MAX;
   }
 
-  /** Hears one event of a client's call; for `WorldListener.call`. */
+  /** Hears one event of a client's call; for `SimListener.call`. */
   hear(client: Caller, call: number, event: ClientCallEvent, at: number): void {
     const key = `${client.name}#${call}`;
     if (event.type === 'open') {
@@ -192,7 +192,7 @@ export class HistoryRecorder {
     }
   }
 
-  #close(key: string, { index, operation }: OpenCall, outcome: Outcome, at: number): void {
+  #close(key: string, { index, operation }: OpenCall, outcome: OperationResult, at: number): void {
     const { client, call, member, request, invokedAt } = operation;
     const closed = { client, call, member, request, invokedAt, outcome, returnedAt: outcome.type === 'unknown' ? Infinity : at };
     if (this.#keeps) this.#operations[index] = closed;
@@ -252,13 +252,13 @@ const termOf = (keepAlive: Bytes): number => Number(LeaseService.LeaseKeepAlive.
  * its successor has renewed: then the word of nobody is a promise. 3.5.16 makes sure that it leads only where its loop
  * stood still a moment ago (etcd/server/lease/sure-to-lead.ts).
  */
-function renewal(answer: Answer, holds: boolean): Outcome {
+function renewal(answer: Answer, holds: boolean): OperationResult {
   if (answer.type !== 'lease') return { type: 'ok', answer };
   if (answer.ttl === 0n) return { type: 'failed', code: 5, message: 'the lease is gone' };
   return { type: 'ok', answer: holds ? answer : { type: 'done', revision: answer.revision } };
 }
 
-function outcomeOf(answer: Answer | undefined, code: number, message: string): Outcome {
+function outcomeOf(answer: Answer | undefined, code: number, message: string): OperationResult {
   if (code === 0) return answer === undefined ? { type: 'unknown', message: 'no message before the end' } : { type: 'ok', answer };
   return DEFINITE.has(code) ? { type: 'failed', code, message } : { type: 'unknown', message };
 }

@@ -8,7 +8,7 @@ import type { ChangesAnswer } from '#etcd/server/contract/inspection.ts';
 import type { SimTime } from '#base/brand.ts';
 import { bytesToKey } from '#etcd/mvcc/keys/byte-key.ts';
 import { changeText } from '#analysis/checker/history/text.ts';
-import { isSameVersion, Replay, type ShownChange, type Step } from '#analysis/checker/history/replay.ts';
+import { isSameVersion, ChangeLog, type ShownChange, type RevisionChanges } from '#analysis/checker/history/replay.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 /** Asks a member for its changes of some revisions, as far as it still has them. */
@@ -25,7 +25,7 @@ interface Seen {
 
 /** Mutable; one for each run. */
 export class ReplayRecorder {
-  readonly replay = new Replay();
+  readonly replay = new ChangeLog();
   readonly violations: Violation[] = [];
   readonly #probe: ChangeProbe;
   readonly #reachedAt: (revision: number) => number | undefined;
@@ -83,7 +83,7 @@ export class ReplayRecorder {
 }
 
 /** Whether all of these changes belong to a revision; compaction may have taken others away. */
-const isPartOf = (changes: readonly ShownChange[], step: Step): boolean =>
+const isPartOf = (changes: readonly ShownChange[], step: RevisionChanges): boolean =>
   changes.every(({ version, sub, tombstone }) => {
     const known = step.changes.find((change) => change.sub === sub);
     if (known === undefined || known.key !== version.key) return false;

@@ -18,7 +18,7 @@ export interface Change {
 }
 
 /** What one revision changed, and when a member had applied it first (virtual µs). */
-export interface Step {
+export interface RevisionChanges {
   readonly revision: number;
   readonly changes: readonly Change[];
   readonly at: number;
@@ -32,8 +32,8 @@ export interface ShownChange {
 }
 
 /** Mutable; grows by {@link append}. */
-export class Replay {
-  readonly #steps: Step[] = [];
+export class ChangeLog {
+  readonly #steps: RevisionChanges[] = [];
   /** Changes of each key, oldest first. */
   readonly #byKey = new Map<string, Change[]>();
   #keys: string[] = [];
@@ -44,11 +44,11 @@ export class Replay {
     return this.#steps.length + 1;
   }
 
-  get steps(): readonly Step[] {
+  get steps(): readonly RevisionChanges[] {
     return this.#steps;
   }
 
-  step(revision: number): Step | undefined {
+  step(revision: number): RevisionChanges | undefined {
     return this.#steps[revision - 2];
   }
 

@@ -5,7 +5,7 @@
 
 import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { Action, ActionResult, Answer, Guard, TxnRequest, Version } from '#analysis/checker/history/operations.ts';
-import { isSameVersion, type Step } from '#analysis/checker/history/replay.ts';
+import { isSameVersion, type RevisionChanges } from '#analysis/checker/history/replay.ts';
 
 /** The keys as they are at some point. */
 export interface KeyState {
@@ -116,7 +116,7 @@ export const isSameAnswer = (model: ModelOutcome, answer: Answer): boolean =>
   model.results.every((result, i) => isSameResult(result, answer.results[i]));
 
 /** Whether these are exactly the changes of a revision. */
-export const isSameChanges = (model: readonly ModelChange[], step: Step): boolean =>
+export const isSameChanges = (model: readonly ModelChange[], step: RevisionChanges): boolean =>
   model.length === step.changes.length &&
   step.changes.every(({ key, after }) => {
     const change = model.find((one) => one.key === key);

@@ -4,8 +4,8 @@ import { LeaseService } from '#etcd/api/rpc.ts';
 import { LiveChecks } from '#analysis/checker/live/all.ts';
 import { simTime } from '#base/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import type { World } from '#sim/world/world.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 const SECOND = 1_000_000;
 
@@ -21,31 +21,31 @@ class Stage {
     config: { folder: '', forceNewCluster: false },
     status: { role: 'follower', term: 1, applied: 0, revision: 1 },
   }));
-  readonly #world: { now: number; readonly core: { readonly slots: readonly object[] } };
+  readonly #sim: { now: number; readonly core: { readonly slots: readonly object[] } };
   #call = 0;
 
   constructor(profile: string) {
-    this.#world = { now: 0, core: { slots: this.#slots } };
-    const world = this.#world as unknown as World; // no more of it is looked at
-    this.checks = new LiveChecks(() => world, profile, { keeps: false, clockRateMax: 1 });
+    this.#sim = { now: 0, core: { slots: this.#slots } };
+    const sim = this.#sim as unknown as Simulator; // no more of it is looked at
+    this.checks = new LiveChecks(() => sim, profile, { keeps: false, clockRateMax: 1 });
   }
 
   /** What members are from now on, each in its term. */
   roles(at: number, ...roles: readonly (readonly ['leader' | 'follower', number, life?: 'frozen' | 'dead'])[]): this {
-    this.#world.now = at * SECOND;
+    this.#sim.now = at * SECOND;
     for (const [i, [role, term, life]] of roles.entries()) {
       const slot = this.#slots[i];
       if (slot === undefined) continue;
       slot.status = { ...slot.status, role, term };
       slot.life = life ?? 'up';
     }
-    for (const slot of this.#slots) this.checks.look(this.#world.now, slot as unknown as Slot); // what a look reads of it
+    for (const slot of this.#slots) this.checks.look(this.#sim.now, slot as unknown as SimMember); // what a look reads of it
     return this;
   }
 
   /** A client renews lease 7, and is answered at once. @param ttl 0: it is gone */
   renewal(at: number, term: number, ttl: number): this {
-    this.#world.now = at * SECOND;
+    this.#sim.now = at * SECOND;
     const [number, time] = [++this.#call, simTime(at * SECOND)];
     const client = { name: 'c' } as unknown as ClientActor; // only its name is asked for
     const { path } = LeaseService.LeaseKeepAlive;

@@ -3,14 +3,14 @@
  * They read the members' traces, each member's status after a step, and every response to a client, in every cluster.
  */
 
-import type { Slot } from '#sim/state/slot.ts';
-import type { World } from '#sim/world/world.ts';
-import { isRunning, type WorldListener } from '#sim/state/world-core.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import type { Simulator } from '#sim/world/world.ts';
+import { isRunning, type SimListener } from '#sim/state/world-core.ts';
 import { ClusterChecks, type SavedClusterChecks } from '#analysis/checker/live/cluster-checks.ts';
 import { HistoryRecorder, type HistoryHooks, type SavedRecorder } from '#analysis/checker/history/recorder.ts';
 import { operationName, type History } from '#analysis/checker/history/operations.ts';
 import type { SavedBlock } from '#analysis/checker/report/bounded-map.ts';
-import { Scoreboard } from '#analysis/checker/report/scoreboard.ts';
+import { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
 import { TraceChecks, type SavedTraceChecks } from '#analysis/checker/raft/trace-checks.ts';
 import { WatchChecks, type SavedWatchChecks } from '#analysis/checker/live/watch.ts';
 
@@ -39,7 +39,7 @@ export interface SavedLiveChecks {
 
 /** Mutable; one for each run. */
 export class LiveChecks {
-  readonly board = new Scoreboard();
+  readonly board = new PropertyTracker();
   readonly #trace: TraceChecks;
   readonly #recorder: HistoryRecorder;
   readonly #watches: WatchChecks;
@@ -51,18 +51,18 @@ export class LiveChecks {
   #recorded: string | undefined;
   /** Calls to other clusters than that one. */
   readonly #unrecorded = new Set<string>();
-  readonly #world: () => World | undefined;
+  readonly #sim: () => Simulator | undefined;
   readonly #rules: LiveRules;
 
   /**
    * @param world undefined before its first instant
    * @param also notified of requests and responses
    */
-  constructor(world: () => World | undefined, profile: string, rules: LiveRules, also?: HistoryHooks) {
-    this.#world = world;
+  constructor(sim: () => Simulator | undefined, profile: string, rules: LiveRules, also?: HistoryHooks) {
+    this.#sim = sim;
     this.#rules = rules;
     this.#trace = new TraceChecks(this.board, (actor) => {
-      const slot = world()?.core.slots[actor - 1];
+      const slot = sim()?.core.slots[actor - 1];
       return {
         name: slot?.name ?? `member ${actor}`,
         folder: slot?.config.folder ?? '',
@@ -88,12 +88,12 @@ export class LiveChecks {
         },
       },
       rules.keeps,
-      (term, member) => this.#clusterOf(member)?.isRenewalBinding(term, world()?.now ?? 0) ?? true,
+      (term, member) => this.#clusterOf(member)?.isRenewalBinding(term, sim()?.now ?? 0) ?? true,
     );
   }
 
   /** To be passed to the simulation. */
-  readonly listener: Pick<Required<WorldListener>, 'call' | 'member'> = {
+  readonly listener: Pick<Required<SimListener>, 'call' | 'member'> = {
     call: (client, number, event, at) => {
       this.#recorder.hear(client, number, event, at);
       if (event.type !== 'open') {
@@ -101,10 +101,10 @@ export class LiveChecks {
         return;
       }
       this.#clusterOf(event.member)?.v2.hear(client.name, number, event, at);
-      if (this.#rules.keeps && this.#isUnrecorded(this.#world()?.core.slots[event.member - 1]))
+      if (this.#rules.keeps && this.#isUnrecorded(this.#sim()?.core.slots[event.member - 1]))
         this.#unrecorded.add(operationName({ client: client.name, call: number }));
     },
-    member: (actor, trace) => this.#trace.hear(actor, trace, this.#world()?.now ?? 0),
+    member: (actor, trace) => this.#trace.hear(actor, trace, this.#sim()?.now ?? 0),
   };
 
   /** See {@link TraceChecks.reachedAt}. */
@@ -119,13 +119,13 @@ export class LiveChecks {
     return { operations: operations.filter(isRecorded), watches: watches.filter(isRecorded) };
   }
 
-  #isUnrecorded(slot: Slot | undefined): boolean {
+  #isUnrecorded(slot: SimMember | undefined): boolean {
     return this.#recorded !== undefined && slot?.cluster !== undefined && slot.cluster.id !== this.#recorded;
   }
 
   /** Returns the checks of a member's cluster, or undefined if the member has never been in one. */
   #clusterOf(actor: number): ClusterChecks | undefined {
-    const id = this.#world()?.core.slots[actor - 1]?.cluster?.id ?? this.#stores.get(actor)?.cluster;
+    const id = this.#sim()?.core.slots[actor - 1]?.cluster?.id ?? this.#stores.get(actor)?.cluster;
     return id === undefined ? undefined : this.#cluster(id);
   }
 
@@ -136,7 +136,7 @@ export class LiveChecks {
   }
 
   /** Checks a member after a step. @param at virtual µs */
-  look(at: number, slot: Slot): void {
+  look(at: number, slot: SimMember): void {
     const { status, actor, config, restores = 0 } = slot;
     if (status === undefined || status.term === 0) return;
     const known = this.#stores.get(actor);
@@ -146,7 +146,7 @@ export class LiveChecks {
       this.#stores.set(actor, { folder: config.folder, restores, cluster: id });
       if (known !== undefined) cluster.forget();
     }
-    const slots = this.#world()?.core.slots ?? [];
+    const slots = this.#sim()?.core.slots ?? [];
     const isSuccessor = this.#isUnrecorded(slot) && !slots.some((other) => isRunning(other) && other.cluster?.id === this.#recorded);
     if (this.#recorded === undefined || isSuccessor) this.#recorded = slot.cluster?.id;
     this.#trace.look(actor, status);

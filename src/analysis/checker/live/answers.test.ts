@@ -10,7 +10,7 @@ import type {
   WatchAnswer,
   WatchedEvent,
 } from '#analysis/checker/history/operations.ts';
-import { Scoreboard } from '#analysis/checker/report/scoreboard.ts';
+import { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
 import { WatchChecks } from '#analysis/checker/live/watch.ts';
 
 const version = (key: string, value: string, mod: number, create = mod, count = 1): Version => ({
@@ -33,7 +33,7 @@ const get = (key: string): Action => ({
 
 /** Clients and watchers whose answers a test makes up. */
 class Stage {
-  readonly board = new Scoreboard();
+  readonly board = new PropertyTracker();
   readonly #clients = new ClientChecks(this.board);
   readonly #watches = new WatchChecks(this.board, false);
   #call = 0;

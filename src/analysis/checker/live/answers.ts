@@ -18,7 +18,7 @@ import {
 import { operationText, versionText } from '#analysis/checker/history/text.ts';
 import { KnownChanges } from '#analysis/checker/live/known-changes.ts';
 import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
-import type { Scoreboard } from '#analysis/checker/report/scoreboard.ts';
+import type { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
 
 /** Writes, sessions and leases that are remembered; the oldest are forgotten. */
@@ -62,7 +62,7 @@ export interface SavedClientChecks {
 /** Mutable; one for each cluster. */
 export class ClientChecks {
   readonly known = new KnownChanges();
-  readonly #board: Scoreboard;
+  readonly #board: PropertyTracker;
   readonly #clockRateMax: number;
   #newest = NO_FLOOR;
   /** For each open operation, what was known when it began. */
@@ -75,7 +75,7 @@ export class ClientChecks {
   readonly #revoked = new BoundedMap<bigint, true>(REMEMBERED_MAX);
 
   /** @param clockRateMax the fastest clock of a member: leases end by it */
-  constructor(board: Scoreboard, clockRateMax = 1) {
+  constructor(board: PropertyTracker, clockRateMax = 1) {
     this.#board = board;
     this.#clockRateMax = clockRateMax;
   }

@@ -1,11 +1,11 @@
 /** The live checks of one cluster. Revisions, terms and leases of different clusters are unrelated. */
 
 import { isRunning } from '#sim/state/world-core.ts';
-import type { Slot } from '#sim/state/slot.ts';
+import type { SimMember } from '#sim/state/slot.ts';
 import { ClientChecks, type SavedClientChecks } from '#analysis/checker/live/answers.ts';
 import { V2Checks, type SavedV2Checks } from '#analysis/checker/live/v2.ts';
 import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
-import type { Scoreboard } from '#analysis/checker/report/scoreboard.ts';
+import type { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
 
 /** Applied indexes whose revision is remembered; the oldest are forgotten. */
 const REVISIONS_MAX = 5000;
@@ -24,7 +24,7 @@ export interface SavedClusterChecks {
 export class ClusterChecks {
   readonly clients: ClientChecks;
   readonly v2: V2Checks;
-  readonly #board: Scoreboard;
+  readonly #board: PropertyTracker;
   /** The revision after each applied index, and the member that showed it first. */
   readonly #revisions = new BoundedMap<number, readonly [revision: number, by: string]>(REVISIONS_MAX);
   /** The newest term that had a leader. */
@@ -32,7 +32,7 @@ export class ClusterChecks {
   /** When a member was last seen leading an older term, virtual µs. */
   #deposedAt = -Infinity;
 
-  constructor(board: Scoreboard, clockRateMax: number) {
+  constructor(board: PropertyTracker, clockRateMax: number) {
     this.#board = board;
     this.clients = new ClientChecks(board, clockRateMax);
     this.v2 = new V2Checks(board);
@@ -55,9 +55,9 @@ export class ClusterChecks {
   }
 
   /** Checks a member after a step. @param slots all members of the run */
-  look(at: number, { name, cluster }: Slot, status: NonNullable<Slot['status']>, slots: readonly Slot[]): void {
+  look(at: number, { name, cluster }: SimMember, status: NonNullable<SimMember['status']>, slots: readonly SimMember[]): void {
     if (status.role === 'leader') this.#ledTerm = Math.max(this.#ledTerm, status.term);
-    const isDeposed = (slot: Slot): boolean =>
+    const isDeposed = (slot: SimMember): boolean =>
       slot.status?.role === 'leader' && slot.status.term < this.#ledTerm && isRunning(slot) && slot.cluster?.id === cluster?.id;
     if (slots.some(isDeposed)) this.#deposedAt = at;
     // Members that applied the same entries have the same revision.

@@ -4,16 +4,16 @@
  */
 
 import { LiveChecks } from '#analysis/checker/live/all.ts';
-import type { WorldListener } from '#sim/state/world-core.ts';
-import type { World } from '#sim/world/world.ts';
+import type { SimListener } from '#sim/state/world-core.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** Mutable; one for each file that is played. */
 export class SeenViolations {
-  #world: World | undefined;
+  #sim: Simulator | undefined;
   #checks: LiveChecks | undefined;
 
   /** What the worlds must tell. */
-  readonly listener: Pick<Required<WorldListener>, 'call' | 'member'> = {
+  readonly listener: Pick<Required<SimListener>, 'call' | 'member'> = {
     call: (client, number, event, at) => this.#checks?.listener.call(client, number, event, at),
     member: (actor, trace) => this.#checks?.listener.member(actor, trace),
   };
@@ -22,16 +22,16 @@ export class SeenViolations {
   readonly names = (): readonly string[] => this.#checks?.board.violations.map(({ property }) => property) ?? [];
 
   /** Another world begins. */
-  begun(world: World): void {
-    this.#world = world;
-    this.#checks = new LiveChecks(() => this.#world, world.options.profile, { keeps: false, clockRateMax: 1 });
+  begun(sim: Simulator): void {
+    this.#sim = sim;
+    this.#checks = new LiveChecks(() => this.#sim, sim.options.profile, { keeps: false, clockRateMax: 1 });
   }
 
   /** An instant of it was played. @param actors members that did something in it */
-  played(world: World, actors: readonly number[]): void {
+  played(sim: Simulator, actors: readonly number[]): void {
     for (const actor of actors) {
-      const slot = world.core.slots[actor - 1];
-      if (slot !== undefined) this.#checks?.look(world.played, slot);
+      const slot = sim.core.slots[actor - 1];
+      if (slot !== undefined) this.#checks?.look(sim.played, slot);
     }
   }
 }

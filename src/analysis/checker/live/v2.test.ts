@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { Scoreboard } from '#analysis/checker/report/scoreboard.ts';
+import { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
 import { V2Checks } from '#analysis/checker/live/v2.ts';
 import { utf8 } from '#base/bytes.ts';
 
 /** Clients of the v2 API whose answers a test makes up. */
 class Stage {
-  readonly board = new Scoreboard();
+  readonly board = new PropertyTracker();
   readonly #checks = new V2Checks(this.board);
   #call = 0;
 

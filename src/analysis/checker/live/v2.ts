@@ -9,7 +9,7 @@ import { simTime } from '#base/brand.ts';
 import type { ClientCallEvent } from '#sim/state/world-core.ts';
 import { KnownChanges } from '#analysis/checker/live/known-changes.ts';
 import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
-import type { Scoreboard } from '#analysis/checker/report/scoreboard.ts';
+import type { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
 
 /** Writes and sessions that are remembered; the oldest are forgotten. */
 const REMEMBERED_MAX = 5000;
@@ -59,14 +59,14 @@ export interface SavedV2Checks {
 
 /** Mutable; one for each cluster. */
 export class V2Checks {
-  readonly #board: Scoreboard;
+  readonly #board: PropertyTracker;
   readonly #open = new Map<string, OpenRequest>();
   readonly #known = new KnownChanges();
   readonly #writers = new BoundedMap<number, string>(REMEMBERED_MAX);
   readonly #sessions = new BoundedMap<string, { readonly index: number; readonly returnedAt: number; readonly by: string }>(REMEMBERED_MAX);
   #newest: Floor = { index: 0, by: '' };
 
-  constructor(board: Scoreboard) {
+  constructor(board: PropertyTracker) {
     this.#board = board;
   }
 

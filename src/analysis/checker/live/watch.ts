@@ -5,12 +5,12 @@
  */
 
 import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
-import { present } from '#base/assert.ts';
+import { assertDefined } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';
 import type { KnownChanges } from '#analysis/checker/live/known-changes.ts';
 import type { Watch, WatchAnswer, WatchedEvent } from '#analysis/checker/history/operations.ts';
 import { rangeText, versionText } from '#analysis/checker/history/text.ts';
-import type { Scoreboard } from '#analysis/checker/report/scoreboard.ts';
+import type { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
 
 interface Progress {
@@ -30,12 +30,12 @@ export type SavedWatchChecks = readonly (Omit<Progress, 'lastKeys'> & { readonly
 
 /** Mutable; one for each run. */
 export class WatchChecks {
-  readonly #board: Scoreboard;
+  readonly #board: PropertyTracker;
   readonly #isOldRelease: boolean;
   readonly #progress = new WeakMap<Watch, Progress>();
 
   /** @param isOldRelease see WatchRules of promises/watch.ts */
-  constructor(board: Scoreboard, isOldRelease: boolean) {
+  constructor(board: PropertyTracker, isOldRelease: boolean) {
     this.#board = board;
     this.#isOldRelease = isOldRelease;
   }
@@ -49,7 +49,7 @@ export class WatchChecks {
 
   load(saved: SavedWatchChecks, open: readonly Watch[]): void {
     for (const [i, { name, last, lastKeys, isFragment, bookmark }] of saved.entries())
-      this.#progress.set(present(open[i], 'a saved watch'), { name, last, lastKeys: new Set(lastKeys), isFragment, bookmark });
+      this.#progress.set(assertDefined(open[i], 'a saved watch'), { name, last, lastKeys: new Set(lastKeys), isFragment, bookmark });
   }
 
   /** @param known the changes seen in the watch's cluster */

@@ -4,7 +4,7 @@ import { ERRORS } from '#etcd/api/errors.ts';
 import { checkHistory } from '#analysis/checker/promises/all.ts';
 import { checkLeases } from '#analysis/checker/promises/leases.ts';
 import type { Answer, History, Operation, Watch, WatchAnswer } from '#analysis/checker/history/operations.ts';
-import { Replay } from '#analysis/checker/history/replay.ts';
+import { ChangeLog } from '#analysis/checker/history/replay.ts';
 import type { RunChecks } from '#analysis/chaos/run-checks.ts';
 import { calmRun } from '#analysis/chaos/testing/calm-run.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
@@ -16,7 +16,7 @@ beforeAll(() => {
   sound = checks.history();
 });
 
-const found = (history: History, replay: Replay = checks.replay): readonly Property[] => [
+const found = (history: History, replay: ChangeLog = checks.replay): readonly Property[] => [
   ...new Set(checkHistory(history, replay, '3.5').map(({ property }) => property)),
 ];
 
@@ -188,8 +188,8 @@ describe("etcd's promises: a history that breaks one is found out", () => {
   });
 });
 
-const copyOf = (replay: Replay): Replay => {
-  const copy = new Replay();
+const copyOf = (replay: ChangeLog): ChangeLog => {
+  const copy = new ChangeLog();
   for (const { revision, changes, at } of replay.steps) {
     copy.append(
       revision,
@@ -226,8 +226,8 @@ describe('leases', () => {
   });
 
   it('a lease that ends without all of its keys is found out', () => {
-    const ending = (gone: readonly string[]): Replay => {
-      const replay = new Replay();
+    const ending = (gone: readonly string[]): ChangeLog => {
+      const replay = new ChangeLog();
       const version = (key: string, mod: number) => ({ key, value: key, create: mod, mod, version: 1, lease: 7n });
       replay.append(2, [{ version: version('a', 2), sub: 0, tombstone: false }], 1);
       replay.append(3, [{ version: version('b', 3), sub: 0, tombstone: false }], 2);
@@ -236,7 +236,7 @@ describe('leases', () => {
       return replay;
     };
     // Who put the keys does not matter here.
-    const endings = (replay: Replay) =>
+    const endings = (replay: ChangeLog) =>
       checkLeases([], replay.steps.slice(2), replay, () => false).violations.map(({ property }) => property);
     expect(endings(ending(['a', 'b']))).toEqual([]);
     expect(endings(ending(['a']))).toEqual(['lease-atomic']);

@@ -9,7 +9,7 @@ import { checkRefusals, compactionBound } from '#analysis/checker/promises/refus
 import { checkUnclaimed } from '#analysis/checker/promises/unknown-outcomes.ts';
 import { checkWatch } from '#analysis/checker/promises/watch.ts';
 import type { History } from '#analysis/checker/history/operations.ts';
-import type { Replay } from '#analysis/checker/history/replay.ts';
+import type { ChangeLog } from '#analysis/checker/history/replay.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 /** Findings of one history that are kept. */
@@ -19,7 +19,7 @@ const FINDINGS_MAX = 100;
  * @param profile the modelled release: 3.4.23 has known defects of watches that are not held against it
  * @param clockRateMax the fastest clock of a member: leases end by their leader's
  */
-export function checkHistory(history: History, replay: Replay, profile: string, clockRateMax = 1): readonly Violation[] {
+export function checkHistory(history: History, replay: ChangeLog, profile: string, clockRateMax = 1): readonly Violation[] {
   const { operations, watches } = history;
   const claims = claimRevisions(operations, replay);
   const floors = floorsOf(operations);

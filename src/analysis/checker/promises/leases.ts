@@ -8,7 +8,7 @@ import { simTime } from '#base/brand.ts';
 import { isDeletionOf } from '#analysis/checker/promises/operations.ts';
 import type { Operation } from '#analysis/checker/history/operations.ts';
 import { changeText, operationText } from '#analysis/checker/history/text.ts';
-import type { Replay, Step } from '#analysis/checker/history/replay.ts';
+import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/replay.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 const MICROS_PER_SECOND = 1_000_000;
@@ -56,13 +56,13 @@ function floorOf(
  * The lease whose end a revision is; undefined if it is not one, or if a client that asked to delete the keys claims
  * it.
  */
-function endedLease(step: Step): bigint | undefined {
+function endedLease(step: RevisionChanges): bigint | undefined {
   const lease = step.changes[0]?.before?.lease ?? 0n;
   return lease !== 0n && isDeletionOf(step, lease) ? lease : undefined;
 }
 
 /** Revocations that were answered while keys still hung on the lease. */
-function revokedWithKeys(operations: readonly Operation[], replay: Replay): Violation[] {
+function revokedWithKeys(operations: readonly Operation[], replay: ChangeLog): Violation[] {
   return operations.flatMap((op) => {
     const { request, outcome } = op;
     if (request.type !== 'lease-revoke' || outcome.type !== 'ok') return [];
@@ -85,9 +85,9 @@ function revokedWithKeys(operations: readonly Operation[], replay: Replay): Viol
  */
 export function checkLeases(
   operations: readonly Operation[],
-  unclaimed: readonly Step[],
-  replay: Replay,
-  explains: (step: Step) => boolean,
+  unclaimed: readonly RevisionChanges[],
+  replay: ChangeLog,
+  explains: (step: RevisionChanges) => boolean,
   clockRateMax = 1,
 ): { readonly violations: readonly Violation[]; readonly ended: ReadonlySet<number> } {
   const histories = leaseHistories(operations);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checkHistory } from '#analysis/checker/promises/all.ts';
 import type { Action, ActionResult, Guard, Operation, TxnRequest, Version } from '#analysis/checker/history/operations.ts';
 import { checkLinearizable } from '#analysis/checker/promises/linearizable.ts';
-import { Replay } from '#analysis/checker/history/replay.ts';
+import { ChangeLog } from '#analysis/checker/history/replay.ts';
 import { searchOrder, type Interval, type Model } from '#analysis/checker/promises/search.ts';
 import { evaluate, type KeyState } from '#analysis/checker/history/txn-model.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
@@ -261,8 +261,8 @@ describe('the search and the fast path, which trusts in revisions', () => {
   }
 
   /** A store that answers at one moment between begin and end: a sound history and the order of its changes. */
-  function draw(random: Prng, count: number): { readonly operations: Operation[]; readonly replay: Replay } {
-    const replay = new Replay();
+  function draw(random: Prng, count: number): { readonly operations: Operation[]; readonly replay: ChangeLog } {
+    const replay = new ChangeLog();
     const keys = new Map<string, Version>();
     const state: KeyState = {
       at: (key) => keys.get(key),

@@ -8,7 +8,7 @@ import type { SimTime } from '#base/brand.ts';
 import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import { operationName, type Answer, type Operation, type TxnRequest, type Version } from '#analysis/checker/history/operations.ts';
 import { changeText, operationText, versionText } from '#analysis/checker/history/text.ts';
-import type { Replay, Step } from '#analysis/checker/history/replay.ts';
+import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/replay.ts';
 import { evaluate, isSameAnswer, isSameChanges, type KeyState, type ModelOutcome } from '#analysis/checker/history/txn-model.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 
@@ -18,7 +18,7 @@ export interface Claims {
   readonly violations: readonly Violation[];
 }
 
-export function stateAt(replay: Replay, revision: number): KeyState {
+export function stateAt(replay: ChangeLog, revision: number): KeyState {
   return {
     at: (key) => replay.at(key, revision),
     range: (range) => replay.range(range, revision),
@@ -36,11 +36,11 @@ export const against = (property: Property, op: Operation, detail: string, event
   events: [...events, operationText(op)],
 });
 
-const stepText = (step: Step): string =>
+const stepText = (step: RevisionChanges): string =>
   `revision ${step.revision}, applied at ${(step.at / 1000).toFixed(3)} ms: ${step.changes.map(changeText).join(', ')}`;
 
 /** Holds all answered transactions and revocations against the replay. */
-export function claimRevisions(operations: readonly Operation[], replay: Replay): Claims {
+export function claimRevisions(operations: readonly Operation[], replay: ChangeLog): Claims {
   const byRevision = new Map<number, Operation>();
   const violations: Violation[] = [];
   for (const op of operations) {
@@ -67,7 +67,7 @@ function checkTxn(
   op: Operation,
   request: TxnRequest,
   answer: Answer,
-  replay: Replay,
+  replay: ChangeLog,
   byRevision: Map<number, Operation>,
   violations: Violation[],
 ): void {
@@ -86,7 +86,7 @@ function checkTxn(
   violations.push(against(property, op, mismatchText(request, answer, read, step), step === undefined ? [] : [stepText(step)]));
 }
 
-function claim(op: Operation, step: Step, byRevision: Map<number, Operation>, violations: Violation[]): void {
+function claim(op: Operation, step: RevisionChanges, byRevision: Map<number, Operation>, violations: Violation[]): void {
   const other = byRevision.get(step.revision);
   if (other === undefined) byRevision.set(step.revision, op);
   else
@@ -99,10 +99,10 @@ function claim(op: Operation, step: Step, byRevision: Map<number, Operation>, vi
 }
 
 /** Whether a revision only deleted keys that hung on a lease. */
-export const isDeletionOf = (step: Step, lease: bigint): boolean =>
+export const isDeletionOf = (step: RevisionChanges, lease: bigint): boolean =>
   step.changes.length > 0 && step.changes.every(({ after, before }) => after === undefined && before?.lease === lease);
 
-function mismatchText(request: TxnRequest, answer: Answer, read: ModelOutcome, step: Step | undefined): string {
+function mismatchText(request: TxnRequest, answer: Answer, read: ModelOutcome, step: RevisionChanges | undefined): string {
   const writes = read.changes.length > 0;
   if (writes && step === undefined) return `answered with revision ${answer.revision}, which nobody has applied`;
   if (writes) return `answered with revision ${answer.revision}, which changed something else`;

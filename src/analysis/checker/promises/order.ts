@@ -7,7 +7,7 @@
 import type { Operation } from '#analysis/checker/history/operations.ts';
 import { operationText } from '#analysis/checker/history/text.ts';
 import { against, type Claims } from '#analysis/checker/promises/operations.ts';
-import type { Replay } from '#analysis/checker/history/replay.ts';
+import type { ChangeLog } from '#analysis/checker/history/replay.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 /** Revision of a successful answer; 0 for none. */
@@ -42,7 +42,7 @@ export function floorsOf(operations: readonly Operation[]): ReadonlyMap<Operatio
 export function checkOrder(
   operations: readonly Operation[],
   floors: ReadonlyMap<Operation, Floor>,
-  replay: Replay,
+  replay: ChangeLog,
   claims: Claims,
 ): readonly Violation[] {
   const violations: Violation[] = [];

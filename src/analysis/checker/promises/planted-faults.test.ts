@@ -4,26 +4,26 @@ import { checkHistory } from '#analysis/checker/promises/all.ts';
 import { checkStores } from '#analysis/chaos/durability.ts';
 import { calmCluster } from '#analysis/chaos/testing/calm-run.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { simTime } from '#base/brand.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 
 /**
  * What the checks of clients' promises find in a cluster without faults of machines or network, but with these rules
  * broken.
  */
-function found(broken: readonly BrokenRule[], halfway: readonly WorldCommand[] = [], micros = 6_000_000): ReadonlySet<Property> {
-  const { checks, world, host } = calmCluster(5, micros, broken, halfway);
+function found(broken: readonly BrokenRule[], halfway: readonly SimCommand[] = [], micros = 6_000_000): ReadonlySet<Property> {
+  const { checks, sim, host } = calmCluster(5, micros, broken, halfway);
   const seen = new Set(checkHistory(checks.history(), checks.replay, '3.5').map(({ property }) => property));
-  for (const client of world.core.clients.values()) world.submit({ type: 'kill', nodes: [client.name], powerLoss: false });
-  playUntil(world, host, simTime(world.now + 2_000_000));
-  for (const { property } of checkStores(world, host, [])) seen.add(property);
+  for (const client of sim.core.clients.values()) sim.submit({ type: 'kill', nodes: [client.name], powerLoss: false });
+  advanceTo(sim, host, simTime(sim.now + 2_000_000));
+  for (const { property } of checkStores(sim, host, [])) seen.add(property);
   return seen;
 }
 
 /** A member ends and comes back. */
-const BOUNCE: readonly WorldCommand[] = [
+const BOUNCE: readonly SimCommand[] = [
   { type: 'kill', nodes: ['etcd-2'], powerLoss: false },
   { type: 'restart', nodes: ['etcd-2'] },
 ];

@@ -10,7 +10,7 @@ import { checkLeases } from '#analysis/checker/promises/leases.ts';
 import type { Floor } from '#analysis/checker/promises/order.ts';
 import { mayWrite, type Operation } from '#analysis/checker/history/operations.ts';
 import { changeText } from '#analysis/checker/history/text.ts';
-import type { Replay, Step } from '#analysis/checker/history/replay.ts';
+import type { ChangeLog, RevisionChanges } from '#analysis/checker/history/replay.ts';
 import { evaluate, isSameChanges } from '#analysis/checker/history/txn-model.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
@@ -18,7 +18,7 @@ import type { Violation } from '#analysis/checker/report/violation.ts';
 export function checkUnclaimed(
   operations: readonly Operation[],
   floors: ReadonlyMap<Operation, Floor>,
-  replay: Replay,
+  replay: ChangeLog,
   claims: Claims,
   clockRateMax: number,
 ): readonly Violation[] {
@@ -51,7 +51,7 @@ export function checkUnclaimed(
   return violations;
 }
 
-function mayHaveMade(op: Operation, step: Step, replay: Replay, floors: ReadonlyMap<Operation, Floor>): boolean {
+function mayHaveMade(op: Operation, step: RevisionChanges, replay: ChangeLog, floors: ReadonlyMap<Operation, Floor>): boolean {
   if (op.request.type !== 'txn' || op.invokedAt > step.at || step.revision <= (floors.get(op)?.revision ?? 0)) return false;
   const { changes } = evaluate(op.request, stateAt(replay, step.revision - 1), step.revision);
   return changes.length > 0 && isSameChanges(changes, step);

@@ -9,7 +9,7 @@ import type { CompactionBound } from '#analysis/checker/promises/refusals.ts';
 import { isInRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { Watch, WatchAnswer, WatchedEvent } from '#analysis/checker/history/operations.ts';
 import { rangeText, versionText } from '#analysis/checker/history/text.ts';
-import { isSameVersion, type Change, type Replay } from '#analysis/checker/history/replay.ts';
+import { isSameVersion, type Change, type ChangeLog } from '#analysis/checker/history/replay.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 
 /** What differs between releases, or cannot be known of a history. */
@@ -30,7 +30,7 @@ interface Delivered {
 type Report = (property: Property, at: number, detail: string, events?: readonly string[]) => void;
 
 /** Checks one watcher. */
-export function checkWatch(watch: Watch, replay: Replay, rules: WatchRules): readonly Violation[] {
+export function checkWatch(watch: Watch, replay: ChangeLog, rules: WatchRules): readonly Violation[] {
   const violations: Violation[] = [];
   const name = `${watch.client}#${watch.call} watch ${watch.id} of ${rangeText(watch.range)} from ${watch.startRevision}`;
   const report: Report = (property, at, detail, events = []) =>
@@ -91,7 +91,7 @@ const wantedBy = (watch: Watch, changes: readonly Change[]): readonly Change[] =
   changes.filter(({ after }) => (after === undefined ? !watch.noDelete : !watch.noPut));
 
 /** After a notice of revision R everything up to R has been delivered, and nothing of it comes any more. */
-function checkBookmarks(watch: Watch, replay: Replay, report: Report): void {
+function checkBookmarks(watch: Watch, replay: ChangeLog, report: Report): void {
   let bookmark = 0;
   let delivered = firstRevision(watch) - 1;
   for (const { at, revision, events } of watch.answers) {
@@ -115,7 +115,7 @@ function checkBookmarks(watch: Watch, replay: Replay, report: Report): void {
  * From the first revision of interest to the last delivered one, nothing is missing and nothing is there that did not
  * happen.
  */
-function checkComplete(watch: Watch, delivered: readonly Delivered[], replay: Replay, rules: WatchRules, report: Report): void {
+function checkComplete(watch: Watch, delivered: readonly Delivered[], replay: ChangeLog, rules: WatchRules, report: Report): void {
   const last = delivered.at(-1);
   if (last === undefined) return;
   const got = new Set(delivered.map(({ event }) => `${event.kv.mod} ${event.kv.key}`));
@@ -132,7 +132,7 @@ function checkComplete(watch: Watch, delivered: readonly Delivered[], replay: Re
   }
 }
 
-function checkContent(watch: Watch, { event, at }: Delivered, replay: Replay, rules: WatchRules, report: Report): void {
+function checkContent(watch: Watch, { event, at }: Delivered, replay: ChangeLog, rules: WatchRules, report: Report): void {
   const { kv, type, previous } = event;
   const change = replay.step(kv.mod)?.changes.find(({ key }) => key === kv.key);
   if (kv.mod < firstRevision(watch)) report('watch-resumable', at, `${eventText(event)} lies before its start`);

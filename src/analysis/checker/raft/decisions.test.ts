@@ -14,7 +14,7 @@ import { isSameDecision } from '#sim/deciding/question.ts';
 import { guaranteeAtRisk } from '#sim/deciding/consequence.ts';
 import { eventIdFromNumber } from '#base/brand.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
-import type { Question } from '#sim/deciding/due.ts';
+import type { PendingDecision } from '#sim/deciding/due.ts';
 import { ownStep } from '#sim/deciding/own-step.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
@@ -367,7 +367,7 @@ describe('a person who decides as the members would', () => {
 
   it('is told what they really do, and why', () => {
     const events: TraceEvent[] = [];
-    const asked: Question[] = [];
+    const asked: PendingDecision[] = [];
     const person = new Person((question) => void asked.push(question));
     const sink = { block: (bytes: Uint8Array) => void events.push(...decodeTrace(bytes)) };
     runChaos({ ...seedPlan(3, 3, 3_000_000, DEFAULT_MIX), person: person.look, sink }, createEtcdHost());

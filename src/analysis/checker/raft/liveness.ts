@@ -6,8 +6,8 @@
  */
 
 import { simTime } from '#base/brand.ts';
-import type { Slot } from '#sim/state/slot.ts';
-import type { World } from '#sim/world/world.ts';
+import type { SimMember } from '#sim/state/slot.ts';
+import type { Simulator } from '#sim/world/world.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 /** Time between two looks, µs. */
@@ -41,29 +41,29 @@ export class LivenessMonitor {
   }
 
   /** Looks at a world after an instant. */
-  look(world: World): void {
-    if (world.now < this.#next) return;
-    this.#next = world.now + LOOK_MICROS;
-    for (const slot of world.core.slots) this.#lookAt(world, slot);
+  look(sim: Simulator): void {
+    if (sim.now < this.#next) return;
+    this.#next = sim.now + LOOK_MICROS;
+    for (const slot of sim.core.slots) this.#lookAt(sim, slot);
   }
 
-  #lookAt(world: World, slot: Slot): void {
+  #lookAt(sim: Simulator, slot: SimMember): void {
     const leadership = this.#leaderships.get(slot.actor);
     const { status, incarnation } = slot;
     const isLeading = slot.life === 'up' && status?.role === 'leader';
     if (leadership !== undefined && (!isLeading || leadership.term !== status.term || leadership.incarnation !== incarnation)) {
       this.#leaderships.delete(slot.actor);
-      if (slot.life === 'up' && leadership.incarnation === incarnation) this.#onFall(world, slot, leadership);
+      if (slot.life === 'up' && leadership.incarnation === incarnation) this.#onFall(sim, slot, leadership);
     }
     if (!isLeading) return;
-    const now = world.now;
+    const now = sim.now;
     const known = this.#leaderships.get(slot.actor) ?? { incarnation, term: status.term, unheardSince: Infinity, heardSince: Infinity };
     this.#leaderships.set(slot.actor, known);
-    const isHeard = hasQuorum(world, slot);
+    const isHeard = hasQuorum(sim, slot);
     known.heardSince = isHeard ? Math.min(known.heardSince, now) : Infinity;
     known.unheardSince = isHeard ? Infinity : Math.min(known.unheardSince, now);
-    const limit = STALE_TIMEOUTS * world.options.electionMicros;
-    if (now - known.unheardSince < limit || !world.options.checkQuorum) return;
+    const limit = STALE_TIMEOUTS * sim.options.electionMicros;
+    if (now - known.unheardSince < limit || !sim.options.checkQuorum) return;
     known.unheardSince = now;
     this.violations.push({
       property: 'stale-leader',
@@ -74,20 +74,20 @@ export class LivenessMonitor {
     });
   }
 
-  #onFall(world: World, slot: Slot, leadership: Leadership): void {
-    if (!this.#watchesDisruption || world.now - leadership.heardSince < CALM_TIMEOUTS * world.options.electionMicros) return;
+  #onFall(sim: Simulator, slot: SimMember, leadership: Leadership): void {
+    if (!this.#watchesDisruption || sim.now - leadership.heardSince < CALM_TIMEOUTS * sim.options.electionMicros) return;
     this.violations.push({
       property: 'disruption',
       members: [slot.name],
       index: 0,
-      at: world.now,
+      at: sim.now,
       detail: `lost the leadership of term ${leadership.term} though a quorum had heard it since ${(leadership.heardSince / 1000).toFixed(3)} ms`,
     });
   }
 }
 
 /** Whether a quorum of the leader's voters runs and both hears it and is heard. */
-function hasQuorum({ core }: World, leader: Slot): boolean {
+function hasQuorum({ core }: Simulator, leader: SimMember): boolean {
   const voters = leader.status?.voters ?? [];
   const near = voters.filter((id) => {
     const slot = core.slotById.get(id);

@@ -5,7 +5,7 @@
 
 import { simTime } from '#base/brand.ts';
 import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
-import type { Scoreboard } from '#analysis/checker/report/scoreboard.ts';
+import type { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
 
 /** Entries that are remembered; the oldest are forgotten. */
 const ENTRIES_MAX = 5000;
@@ -26,10 +26,10 @@ interface Known {
 
 /** Mutable; one for each run. */
 export class LogCells {
-  readonly #board: Scoreboard;
+  readonly #board: PropertyTracker;
   readonly #known = new BoundedMap<string, Known>(ENTRIES_MAX);
 
-  constructor(board: Scoreboard) {
+  constructor(board: PropertyTracker) {
     this.#board = board;
   }
 

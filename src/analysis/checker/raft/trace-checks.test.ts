@@ -5,7 +5,7 @@ import { EMPTY_BYTES } from '#base/bytes.ts';
 import { encodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
-import { Scoreboard } from '#analysis/checker/report/scoreboard.ts';
+import { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
 import { TraceChecks } from '#analysis/checker/raft/trace-checks.ts';
 
 const ids = [1n, 2n, 3n].map(nodeId);
@@ -35,7 +35,7 @@ const status = (actor: number, own: Partial<MemberStatus>): MemberStatus => ({
 
 /** A made-up cluster whose members say what a test wants them to. */
 class Stage {
-  readonly board = new Scoreboard();
+  readonly board = new PropertyTracker();
   readonly #checks = new TraceChecks(this.board, (actor) => ({ name: `etcd-${actor}`, folder: '', restores: 0, cluster: 'c' }));
   #at = 0;
 

@@ -13,7 +13,7 @@ import { Reader } from '#base/codec.ts';
 import { Durable, type SavedDurable } from '#analysis/checker/raft/durable.ts';
 import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
 import { rememberIn } from '#analysis/checker/report/remember.ts';
-import type { Scoreboard } from '#analysis/checker/report/scoreboard.ts';
+import type { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
 import { APPEND_ANSWER, BY_QUORUM, KINDS, RAFT, VOTE_ANSWER } from '#analysis/checker/raft/trace-kinds.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
 
@@ -59,7 +59,7 @@ export interface SavedTraceChecks {
 
 /** Mutable; one for each run. */
 export class TraceChecks {
-  readonly #board: Scoreboard;
+  readonly #board: PropertyTracker;
   readonly #who: (actor: number) => TracedMember;
   readonly #members = new Map<number, Member>();
   readonly #clusters = new Map<string, Cluster>();
@@ -67,7 +67,7 @@ export class TraceChecks {
   /** Virtual µs of what is read. */
   #at = 0;
 
-  constructor(board: Scoreboard, who: (actor: number) => TracedMember) {
+  constructor(board: PropertyTracker, who: (actor: number) => TracedMember) {
     this.#board = board;
     this.#who = who;
   }

@@ -3,7 +3,7 @@
  * A block is encoded again only after it changes, so consecutive checkpoints share most of their blocks.
  */
 
-import { present } from '#base/assert.ts';
+import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { asPlain, decodePlain, encodePlain } from '#base/plain.ts';
 
@@ -58,7 +58,7 @@ export class BoundedMap<K extends string | number | bigint, V> {
     valuesOf(block)[block.keys.lastIndexOf(key)] = value;
     block.saved = undefined;
     if (this.#blockOf.size < this.#limit + BLOCK_SIZE) return;
-    for (const oldest of present(this.#blocks.shift(), 'the oldest block').keys) {
+    for (const oldest of assertDefined(this.#blocks.shift(), 'the oldest block').keys) {
       this.#blockOf.delete(oldest);
       this.#onForgotten?.(oldest);
     }
@@ -99,5 +99,5 @@ export class BoundedMap<K extends string | number | bigint, V> {
 }
 
 function valuesOf<K, V>(block: Block<K, V>): V[] {
-  return (block.values ??= decodePlain(present(block.saved, 'a loaded block').values) as V[]); // written by save
+  return (block.values ??= decodePlain(assertDefined(block.saved, 'a loaded block').values) as V[]); // written by save
 }

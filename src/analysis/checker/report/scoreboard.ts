@@ -3,10 +3,10 @@
  * each.
  */
 
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 
-export interface Standing {
+export interface PropertyStatus {
   /** Virtual µs: when it was looked at first. */
   readonly since: number;
   readonly checks: number;
@@ -15,7 +15,7 @@ export interface Standing {
 }
 
 /** Mutable; one for each run. */
-export class Scoreboard {
+export class PropertyTracker {
   readonly #standings = new Map<Property, { since: number; checks: number; violation: Violation | undefined }>();
   readonly #fresh: Violation[] = [];
   #isClean = true;
@@ -36,7 +36,7 @@ export class Scoreboard {
     this.#fresh.push(violation);
   }
 
-  standing(property: Property): Standing | undefined {
+  standing(property: Property): PropertyStatus | undefined {
     return this.#standings.get(property);
   }
 
@@ -55,14 +55,14 @@ export class Scoreboard {
   }
 
   /** Returns a copy for a checkpoint, which may be encoded after more checks have been counted. */
-  save(): Plain {
-    return [...this.#standings].map(([property, standing]) => [property, { ...standing }]) as unknown as Plain; // made of plain values only
+  save(): Serializable {
+    return [...this.#standings].map(([property, standing]) => [property, { ...standing }]) as unknown as Serializable; // made of plain values only
   }
 
   /** What {@link save} gave; anything else is left alone. */
-  load(saved: Plain): void {
+  load(saved: Serializable): void {
     if (!Array.isArray(saved)) return;
-    const standings = saved as unknown as readonly (readonly [Property, Standing])[]; // written by save, behind a CRC
+    const standings = saved as unknown as readonly (readonly [Property, PropertyStatus])[]; // written by save, behind a CRC
     for (const [property, standing] of standings) this.#standings.set(property, { ...standing });
     this.#isClean = this.violations.length === 0;
   }

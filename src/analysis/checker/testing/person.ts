@@ -1,13 +1,13 @@
 /** A person who decides for members, as a test says. */
 
-import type { Decision } from '#base/decision.ts';
-import { mayBeAsked, nextQuestion, type Question } from '#sim/deciding/due.ts';
+import type { ManualAction } from '#base/decision.ts';
+import { mayBeAsked, nextQuestion, type PendingDecision } from '#sim/deciding/due.ts';
 import { isSameDecision } from '#sim/deciding/question.ts';
 import type { SyncNodeHost } from '#sim/state/node-host.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 /** What a member is told to do; undefined leaves it to itself. */
-export type Decide = (question: Question) => Decision | undefined;
+export type Decide = (question: PendingDecision) => ManualAction | undefined;
 
 /** Mutable; one for each run. */
 export class Person {
@@ -15,7 +15,7 @@ export class Person {
   readonly #member: string | undefined;
   readonly #answered = new Set<number>();
   /** Decisions that were not the member's own. */
-  readonly wrong: (Question & { readonly chosen: Decision })[] = [];
+  readonly wrong: (PendingDecision & { readonly chosen: ManualAction })[] = [];
   asked = 0;
 
   /** @param member whom it decides for; undefined: all. Each question takes some milliseconds */
@@ -25,19 +25,19 @@ export class Person {
   }
 
   /** Answers all that members are asked in the next instant. */
-  readonly look = (world: World, host: SyncNodeHost): void => {
+  readonly look = (sim: Simulator, host: SyncNodeHost): void => {
     const isAnswered = (event: number): boolean => this.#answered.has(event);
-    for (const { actor, name } of world.core.slots) {
+    for (const { actor, name } of sim.core.slots) {
       if (name !== (this.#member ?? name)) continue;
-      while (mayBeAsked(world, actor, isAnswered)) {
-        const question = nextQuestion(world, world.core.programs, host.checkpoint(actor), isAnswered);
+      while (mayBeAsked(sim, actor, isAnswered)) {
+        const question = nextQuestion(sim, sim.core.programs, host.checkpoint(actor), isAnswered);
         if (question === undefined) break;
         this.asked++;
         this.#answered.add(question.event);
         const chosen = this.#decide(question);
         if (chosen === undefined || isSameDecision(chosen, question.own.decision)) continue;
         this.wrong.push({ ...question, chosen });
-        world.submit({ type: 'decide', event: question.event, ...chosen });
+        sim.submit({ type: 'decide', event: question.event, ...chosen });
       }
     }
   };

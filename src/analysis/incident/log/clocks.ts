@@ -4,7 +4,7 @@
  * messages demand.
  */
 
-import type { Sign } from '#analysis/incident/log/members.ts';
+import type { LogObservation } from '#analysis/incident/log/members.ts';
 
 export interface ClockShift {
   readonly member: string;
@@ -34,7 +34,7 @@ class Comparison {
   }
 
   /** `a` was before `b`, whatever their clocks say. */
-  order(a: Sign, b: Sign): void {
+  order(a: LogObservation, b: LogObservation): void {
     const [least, key] = [a.from - b.to, `${a.member}\n${b.member}`];
     const back = this.bounds.get(`${b.member}\n${a.member}`);
     if (back !== undefined) back.most = Math.min(back.most, -least);
@@ -46,7 +46,7 @@ class Comparison {
   }
 
   /** Both at about the same time: where messages leave the difference open. */
-  together(a: Sign, b: Sign): void {
+  together(a: LogObservation, b: LogObservation): void {
     const [least, most] = [a.from - b.to - TOGETHER, a.to - b.from + TOGETHER];
     const known = this.get(a.member, b.member);
     this.bounds.delete(`${b.member}\n${a.member}`);
@@ -58,7 +58,7 @@ class Comparison {
 }
 
 /** What was sent, and by what it was heard, under a name that both ends know. */
-function messageOf({ told, member, about }: Sign): { readonly key: string; readonly isSent: boolean } | undefined {
+function messageOf({ told, member, about }: LogObservation): { readonly key: string; readonly isSent: boolean } | undefined {
   switch (told.type) {
     case 'vote-asked':
       return { key: `ask ${member} ${about} ${told.term}`, isSent: true };
@@ -76,9 +76,9 @@ function messageOf({ told, member, about }: Sign): { readonly key: string; reado
 }
 
 /** After a restore from a snapshot terms come again: of a message that was sent twice nobody knows which was heard. */
-function sentOnce(signs: readonly Sign[]): ReadonlyMap<string, Sign | undefined> {
-  const sent = new Map<string, Sign | undefined>();
-  const note = (key: string, sign: Sign): void => {
+function sentOnce(signs: readonly LogObservation[]): ReadonlyMap<string, LogObservation | undefined> {
+  const sent = new Map<string, LogObservation | undefined>();
+  const note = (key: string, sign: LogObservation): void => {
     if (!sent.has(key)) sent.set(key, sign);
     else if (Math.abs(sign.at - (sent.get(key)?.at ?? sign.at)) > TOGETHER) sent.set(key, undefined);
   };
@@ -91,7 +91,7 @@ function sentOnce(signs: readonly Sign[]): ReadonlyMap<string, Sign | undefined>
   return sent;
 }
 
-function compare(signs: readonly Sign[]): Comparison {
+function compare(signs: readonly LogObservation[]): Comparison {
   const comparison = new Comparison();
   const sent = sentOnce(signs);
   for (const sign of signs) {
@@ -99,7 +99,7 @@ function compare(signs: readonly Sign[]): Comparison {
     const first = message === undefined || message.isSent ? undefined : sent.get(message.key);
     if (first !== undefined && first.member !== sign.member) comparison.order(first, sign);
   }
-  const joined = new Map<string, Sign>();
+  const joined = new Map<string, LogObservation>();
   for (const sign of signs) if (sign.told.type === 'stream-up') joined.set(`${sign.member}\n${sign.about}`, sign);
   for (const sign of joined.values()) {
     const other = joined.get(`${sign.about}\n${sign.member}`);
@@ -111,7 +111,7 @@ function compare(signs: readonly Sign[]): Comparison {
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0;
 
 /** How the clocks of members with logs are to be moved. */
-export function compareClocks(signs: readonly Sign[]): readonly ClockShift[] {
+export function compareClocks(signs: readonly LogObservation[]): readonly ClockShift[] {
   const members = [...new Set(signs.map(({ member }) => member))];
   const comparison = compare(signs);
   const [first, ...rest] = members;
@@ -141,7 +141,7 @@ function moved(member: string, from: ClockShift, { least, most }: Bounds): Clock
 }
 
 /** All signs by one clock, in order. */
-export function byOneClock(signs: readonly Sign[], shifts: readonly ClockShift[]): readonly Sign[] {
+export function byOneClock(signs: readonly LogObservation[], shifts: readonly ClockShift[]): readonly LogObservation[] {
   const of = new Map(shifts.map(({ member, shift }) => [member, shift]));
   return signs
     .map((sign) => {

@@ -1,7 +1,7 @@
 /** Whose lines are whose: many lines do not say which member wrote them, and logs of several may lie in one file. */
 
 import type { LogPart, RawSign, ReadLogs } from '#analysis/incident/log/read-logs.ts';
-import type { Told } from '#analysis/incident/log/sign.ts';
+import type { LogEvent } from '#analysis/incident/log/sign.ts';
 
 /** Where a fact stands: `file` is a number in the order in which they were given, `line` counts from 1. */
 export interface LineRef {
@@ -10,7 +10,7 @@ export interface LineRef {
 }
 
 /** What a member's line tells, between `from` and `to`. */
-export interface Sign<T extends Told = Told> {
+export interface LogObservation<T extends LogEvent = LogEvent> {
   readonly told: T;
   readonly member: string;
   /** The member that it speaks of, by name. */
@@ -26,7 +26,7 @@ export interface Sign<T extends Told = Told> {
 export interface Speakers {
   /** By name, those with logs and those that are only spoken of. */
   readonly members: readonly string[];
-  readonly signs: readonly Sign[];
+  readonly signs: readonly LogObservation[];
   readonly nameOf: (id: string) => string;
 }
 
@@ -101,7 +101,7 @@ function learnNames(parts: readonly LogPart[], files: readonly { readonly name: 
   return names;
 }
 
-const peerOf = (told: Told): string => ('peer' in told ? told.peer : '');
+const peerOf = (told: LogEvent): string => ('peer' in told ? told.peer : '');
 
 /** Milliseconds within which a leader complains of one late round of heartbeats, a line for each follower. */
 const ROUND = 300;
@@ -174,7 +174,7 @@ const byName = (a: string, b: string): number => a.length - b.length || (a < b ?
 /** Gives every sign its member. The times are those of each member's clock. */
 export function findSpeakers({ parts, files }: Extract<ReadLogs, { readonly type: 'ok' }>): Speakers {
   const names = learnNames(parts, files);
-  const signs: Sign[] = [];
+  const signs: LogObservation[] = [];
   const seen = new Set<string>();
   for (const part of parts) {
     const fallback = part.source === '' ? baseName(files[part.file]?.name ?? '') : part.source;

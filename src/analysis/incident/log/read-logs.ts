@@ -1,10 +1,10 @@
 /** Files of logs → what their lines tell, in steps, so that a page can show how far it is and stop. */
 
-import { whatIs, type OtherKind } from '#base/files/kind.ts';
+import { detectFileType, type OtherKind } from '#base/files/kind.ts';
 import { readPieces } from '#base/files/pieces.ts';
 import { LOG_BYTES_MAX, type FileProblem } from '#base/files/problem.ts';
 import { readLine, type LogLine } from '#analysis/incident/log/log-line.ts';
-import { readSign, type Told } from '#analysis/incident/log/sign.ts';
+import { readSign, type LogEvent } from '#analysis/incident/log/sign.ts';
 import { Joiner } from '#analysis/incident/log/wrapped-line.ts';
 import { inYear, NO_YEAR, readStamp, yearOf, type Stamp } from '#analysis/incident/log/time.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
@@ -16,7 +16,7 @@ export interface GivenLog {
 
 /** `at` is the time that the line has; it happened between `from` and `to`. All by the clock of whoever wrote it. */
 export interface RawSign {
-  readonly told: Told;
+  readonly told: LogEvent;
   readonly id: string | undefined;
   readonly name: string | undefined;
   /** From 1. */
@@ -250,7 +250,7 @@ function* readFile(given: GivenLog, file: number): Generator<ReadingProgress, On
 }
 
 function kindOf(head: string): OtherKind | undefined {
-  const given = whatIs(utf8(head));
+  const given = detectFileType(utf8(head));
   return given.type === 'other' && given.kind !== 'member-log' ? given.kind : undefined;
 }
 

@@ -12,7 +12,7 @@ export type Role = 'leader' | 'follower' | 'candidate' | 'pre-candidate';
 export type Loss = 'goodbye' | 'broken' | 'silent' | 'other';
 
 /** Ids are etcd's, in hex. `peer` is the member that is spoken of, not the one that speaks. */
-export type Told =
+export type LogEvent =
   | { readonly type: 'role'; readonly role: Role; readonly term: number }
   | { readonly type: 'leader'; readonly peer: string; readonly term: number }
   | { readonly type: 'leader-lost'; readonly peer: string; readonly term: number }
@@ -57,7 +57,7 @@ export type Told =
 
 /** What a line tells, and who says of itself that it speaks: by id, by name, or not at all. */
 export interface Reading {
-  readonly told: Told;
+  readonly told: LogEvent;
   readonly id?: string;
   readonly name?: string;
 }
@@ -68,7 +68,7 @@ const roleOf = (text: string | undefined): Role => ROLES.find((role) => role ===
 const ID = '([0-9a-f]{1,16})';
 const number = (text: string | undefined): number => Number(text ?? 0);
 
-type Build = (found: readonly string[]) => Told | undefined;
+type Build = (found: readonly string[]) => LogEvent | undefined;
 
 /** The rest of a message of the Raft library, behind the speaker's id. */
 const RAFT: readonly (readonly [RegExp, Build])[] = [
@@ -170,7 +170,7 @@ type Reader = (line: LogLine) => Reading | undefined;
 const peerOf = (fields: string): string =>
   field(fields, 'remote-peer-id') ?? field(fields, 'peer-id') ?? field(fields, 'remote-member-id') ?? '';
 
-function own(fields: string, told: Told): Reading {
+function own(fields: string, told: LogEvent): Reading {
   const id = field(fields, 'local-member-id');
   return id === undefined ? { told } : { told, id };
 }
@@ -180,7 +180,7 @@ const timeoutOf = (fields: string): number | undefined => {
   return text === undefined ? undefined : goMillis(text);
 };
 
-const start = (isNamed: boolean, fields = ''): Extract<Told, { readonly type: 'start' }> => ({
+const start = (isNamed: boolean, fields = ''): Extract<LogEvent, { readonly type: 'start' }> => ({
   type: 'start',
   isNamed,
   cluster: field(fields, 'initial-cluster') ?? '',
@@ -188,7 +188,7 @@ const start = (isNamed: boolean, fields = ''): Extract<Told, { readonly type: 's
   version: field(fields, 'etcd-version'),
 });
 
-const FORCED: Told = { ...start(false), isForced: true };
+const FORCED: LogEvent = { ...start(false), isForced: true };
 
 /** The command line of the process. */
 function readArguments({ fields }: LogLine): Reading {

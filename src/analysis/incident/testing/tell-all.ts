@@ -2,10 +2,10 @@
 
 import type { Incident } from '#analysis/incident/incident.ts';
 import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
-import { tellIncident } from '#analysis/incident/tell.ts';
+import { analyzeIncident } from '#analysis/incident/tell.ts';
 
 export function tellAll(given: readonly GivenLog[]): Incident {
-  const steps = tellIncident(given, 2024);
+  const steps = analyzeIncident(given, 2024);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   if (step.value.type === 'error') throw new Error(`${step.value.file}: ${step.value.problem.type}`);

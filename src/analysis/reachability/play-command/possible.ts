@@ -7,7 +7,7 @@ import { problemText } from '#base/files/problem.ts';
 import { readText } from '#base/files/text.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { breachText, memberLine } from '#analysis/reachability/answer-text.ts';
-import { judge, STEPS_MAX } from '#analysis/reachability/judge.ts';
+import { checkReachability, STEPS_MAX } from '#analysis/reachability/judge.ts';
 import { readDrawing } from '#analysis/reachability/read-drawing.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import type { PossibleState } from '#sim/shell/play-line.ts';
@@ -23,7 +23,7 @@ export function possibleState(file: Bytes, stepsMax = STEPS_MAX): PossibleState 
   if (text.type === 'error') return unread(problemText(text.problem));
   const read = readDrawing(text.text);
   if (read.type === 'error') return unread(`line ${read.line}: ${read.message}`);
-  const answer = judge(read.drawing, stepsMax);
+  const answer = checkReachability(read.drawing, stepsMax);
   switch (answer.type) {
     case 'possible': {
       const played = loadScenario('the run', answer.lines.join('\n'), PROGRAMS);

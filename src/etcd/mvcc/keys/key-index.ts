@@ -5,7 +5,7 @@
  * the same histories as the tree and the new ones beside it.
  */
 
-import { assert, present } from '#base/assert.ts';
+import { assert, assertDefined } from '#base/assert.ts';
 import { bytesToKey, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import { createOrderedMap, type OrderedMap } from '#etcd/mvcc/keys/ordered-map.ts';
 import { isEarlier, type StoredRevision } from '#etcd/mvcc/keys/record.ts';
@@ -116,7 +116,7 @@ function countUpTo(revisions: readonly StoredRevision[], revision: number): numb
   let high = revisions.length;
   while (low < high) {
     const mid = (low + high) >> 1;
-    if (present(revisions[mid], 'revision').modRevision <= revision) low = mid + 1;
+    if (assertDefined(revisions[mid], 'revision').modRevision <= revision) low = mid + 1;
     else high = mid;
   }
   return low;

@@ -3,7 +3,7 @@
  * compaction. Kept in chunks, so that taking a batch out of a million changes moves some thousands of them.
  */
 
-import { assert, present } from '#base/assert.ts';
+import { assert, assertDefined } from '#base/assert.ts';
 import { isEarlier, type StoredRevision } from '#etcd/mvcc/keys/record.ts';
 
 /** Changes that an appended chunk holds; thinned ones hold fewer, none of them nothing. */
@@ -51,7 +51,7 @@ export class RevisionLog {
   lowerBound(main: number): number {
     const { chunk, offset } = this.#place(main);
     let position = offset;
-    for (let i = 0; i < chunk; i++) position += present(this.#chunks[i], 'chunk').length;
+    for (let i = 0; i < chunk; i++) position += assertDefined(this.#chunks[i], 'chunk').length;
     return position;
   }
 
@@ -61,7 +61,8 @@ export class RevisionLog {
     let start = 0;
     for (const chunk of this.#chunks) {
       if (start >= at + count) break;
-      for (let i = Math.max(0, at - start); i < Math.min(chunk.length, at + count - start); i++) taken.push(present(chunk[i], 'change'));
+      for (let i = Math.max(0, at - start); i < Math.min(chunk.length, at + count - start); i++)
+        taken.push(assertDefined(chunk[i], 'change'));
       start += chunk.length;
     }
     return taken;
@@ -83,10 +84,10 @@ export class RevisionLog {
 
   /** Where the first change of main revision `main` or later is, or would be. */
   #place(main: number): { readonly chunk: number; readonly offset: number } {
-    const chunk = countWhile(this.#chunks.length, (i) => present(this.#chunks[i]?.[0], 'first of a chunk').modRevision < main) - 1;
+    const chunk = countWhile(this.#chunks.length, (i) => assertDefined(this.#chunks[i]?.[0], 'first of a chunk').modRevision < main) - 1;
     const changes = this.#chunks[chunk];
     if (changes === undefined) return { chunk: 0, offset: 0 };
-    return { chunk, offset: countWhile(changes.length, (i) => present(changes[i], 'change').modRevision < main) };
+    return { chunk, offset: countWhile(changes.length, (i) => assertDefined(changes[i], 'change').modRevision < main) };
   }
 }
 

@@ -1,6 +1,6 @@
 /** The watchers of one client's stream and the buffer through which they reach it (watcher.go's watchStream). */
 
-import { present } from '#base/assert.ts';
+import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { revision as revisionOf, type Revision } from '#base/brand.ts';
 import { keyRange } from '#etcd/mvcc/keys/byte-key.ts';
@@ -171,5 +171,5 @@ export const streamHandle = (store: MvccStore, state: WatchState, id: number): W
   new WatchStream(
     store,
     state,
-    present(state.streams.get(id), () => `watch stream ${id}`),
+    assertDefined(state.streams.get(id), () => `watch stream ${id}`),
   );

@@ -5,7 +5,7 @@
  * that the history is compacted.
  */
 
-import { assert, present } from '#base/assert.ts';
+import { assert, assertDefined } from '#base/assert.ts';
 import { bytesToKey } from '#etcd/mvcc/keys/byte-key.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import {
@@ -45,7 +45,7 @@ export const freshWatchState = (): WatchState => ({
 });
 
 export const streamOf = (state: WatchState, watcher: Watcher): StreamState =>
-  present(state.streams.get(watcher.stream), () => `watch stream ${watcher.stream}`);
+  assertDefined(state.streams.get(watcher.stream), () => `watch stream ${watcher.stream}`);
 
 /** Moves a watcher into one of the groups that need no batch. */
 export function place(state: WatchState, watcher: Watcher, group: 'synced' | 'unsynced'): void {

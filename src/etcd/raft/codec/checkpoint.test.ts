@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { DecodeError } from '#base/codec.ts';
 import { restoreState, saveState } from '#etcd/raft/codec/checkpoint.ts';
-import { entriesOf, Lone, msgApp, msgAppResp, msgReject, msgSnap, msgVoteResp, snapshotAt } from '#etcd/raft/testing/build.ts';
+import { entriesOf, TestNode, msgApp, msgAppResp, msgReject, msgSnap, msgVoteResp, snapshotAt } from '#etcd/raft/testing/build.ts';
 import { id } from '#etcd/raft/testing/network.ts';
 
 const CONFIG = { id: id(1), electionTicks: 10, heartbeatTicks: 1 };
 
 describe('a node restored from its checkpoint', () => {
   it('keeps a leader’s reads, transfer and windows', () => {
-    const leader = new Lone({ log: [1, 1], commit: 2 }).lead();
+    const leader = new TestNode({ log: [1, 1], commit: 2 }).lead();
     leader.step(msgAppResp({ from: 2, term: 2 }, 3));
     leader.node.readIndex(utf8('r1'));
     leader.node.propose(utf8('x'));
@@ -22,46 +22,46 @@ describe('a node restored from its checkpoint', () => {
   });
 
   /** Nodes in the middle of something, by what it is. */
-  const STATES: Readonly<Record<string, () => Lone>> = {
+  const STATES: Readonly<Record<string, () => TestNode>> = {
     'a follower with a snapshot and entries under way': () => {
-      const lone = new Lone({ log: [1] });
+      const lone = new TestNode({ log: [1] });
       lone.node.step(msgSnap({ from: 2, term: 3 }, snapshotAt(9, 2, [1, 2], [4])));
       lone.node.step(msgApp({ from: 2, term: 3 }, 2, 9, entriesOf(10, [2, 3]), 10));
       return lone;
     },
     'a node whose Ready is out': () => {
-      const lone = new Lone({ log: [1, 1], term: 1, vote: 2 });
+      const lone = new TestNode({ log: [1, 1], term: 1, vote: 2 });
       lone.node.step(msgApp({ from: 2, term: 1 }, 1, 2, entriesOf(3, [1, 1]), 3));
       lone.node.ready();
       lone.node.step(msgApp({ from: 2, term: 1 }, 1, 4, entriesOf(5, [1]), 4));
       return lone;
     },
     'a snapshot that is being written': () => {
-      const lone = new Lone({ log: [1], config: { asyncStorageWrites: true } });
+      const lone = new TestNode({ log: [1], config: { asyncStorageWrites: true } });
       lone.node.step(msgSnap({ from: 2, term: 3 }, snapshotAt(9, 2, [1, 2])));
       lone.node.ready();
       return lone;
     },
     'a page of committed entries that is full': () => {
-      const lone = new Lone({ log: [1, 1, 1], commit: 3, config: { asyncStorageWrites: true, maxCommittedSizePerReady: 1 } });
+      const lone = new TestNode({ log: [1, 1, 1], commit: 3, config: { asyncStorageWrites: true, maxCommittedSizePerReady: 1 } });
       lone.node.ready();
       return lone;
     },
     'a pre-candidate with votes': () => {
-      const lone = new Lone({ voters: [1, 2, 3, 4, 5], log: [1], config: { preVote: true } });
+      const lone = new TestNode({ voters: [1, 2, 3, 4, 5], log: [1], config: { preVote: true } });
       lone.node.campaign();
       lone.flush();
       lone.step(msgVoteResp('MsgPreVoteResp', { from: 3, term: 1 }, true), msgVoteResp('MsgPreVoteResp', { from: 4, term: 2 }));
       return lone;
     },
     'a candidate whose requests have not left': () => {
-      const lone = new Lone({ log: [1] });
+      const lone = new TestNode({ log: [1] });
       for (let i = 0; i < 3; i++) lone.node.tick();
       lone.node.campaign();
       return lone;
     },
     'a leader with a peer in each flow, in a joint configuration': () => {
-      const lone = new Lone({ log: [1, 1], commit: 2, applied: 2, voters: [1, 2, 3, 4] }).lead();
+      const lone = new TestNode({ log: [1, 1], commit: 2, applied: 2, voters: [1, 2, 3, 4] }).lead();
       lone.step(msgAppResp({ from: 2, term: 2 }, 3), msgAppResp({ from: 3, term: 2 }, 3));
       lone.storage.createSnapshot(lone.status.lastIndex, lone.storage.snapshot().confState, utf8('state'));
       lone.storage.compact(lone.status.lastIndex);
@@ -79,13 +79,13 @@ describe('a node restored from its checkpoint', () => {
       return lone;
     },
     'a leader with reads that wait for its first commit': () => {
-      const lone = new Lone({ log: [1] }).lead();
+      const lone = new TestNode({ log: [1] }).lead();
       lone.node.readIndex(utf8('r'));
       lone.node.stepLocal({ type: 'MsgReadIndex', from: id(3), to: id(1), term: lone.status.term, context: utf8('s') });
       return lone;
     },
     'a read that was answered and not handed out': () => {
-      const lone = new Lone({ voters: [1], log: [1], commit: 1, applied: 1 }).lead();
+      const lone = new TestNode({ voters: [1], log: [1], commit: 1, applied: 1 }).lead();
       lone.node.readIndex(utf8('r'));
       return lone;
     },
@@ -126,7 +126,7 @@ describe('a node restored from its checkpoint', () => {
   });
 
   it('still waits for advance if a Ready was out', () => {
-    const { node, storage } = STATES['a node whose Ready is out']?.() ?? new Lone();
+    const { node, storage } = STATES['a node whose Ready is out']?.() ?? new TestNode();
     const copy = restoreState(saveState(node, storage), CONFIG);
     expect(() => copy.node.ready()).toThrow('a second Ready was taken without advance');
     copy.storage.append(entriesOf(3, [1, 1])); // what that Ready said
@@ -135,12 +135,12 @@ describe('a node restored from its checkpoint', () => {
   });
 
   it('is not saved with another storage', () => {
-    const { node } = new Lone();
-    expect(() => saveState(node, new Lone().storage)).toThrow('a node is saved with the storage that it was started with');
+    const { node } = new TestNode();
+    expect(() => saveState(node, new TestNode().storage)).toThrow('a node is saved with the storage that it was started with');
   });
 
   it('does not come from other bytes', () => {
-    const node = new Lone({ log: [1, 1] });
+    const node = new TestNode({ log: [1, 1] });
     const bytes = saveState(node.node, node.storage);
     expect(() => restoreState(bytes.subarray(0, bytes.length - 1), CONFIG)).toThrow(DecodeError);
     expect(() => restoreState(Uint8Array.of(9), CONFIG)).toThrow('checkpoint format 9, expected 1');

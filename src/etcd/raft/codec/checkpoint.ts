@@ -9,7 +9,7 @@ import type { Bytes } from '#base/bytes.ts';
 import { BlockCodec, type BlockSource } from '#base/blocks.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { restorePrng } from '#base/prng.ts';
-import { coreFrom, type CandidateRole, type Core, type LeaderRole, type RaftSettings, type Role } from '#etcd/raft/core.ts';
+import { coreFrom, type CandidateRole, type RaftState, type LeaderRole, type RaftSettings, type Role } from '#etcd/raft/core.ts';
 import { readConfiguration, writeConfiguration } from '#etcd/raft/codec/event-codec.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { Inflights, type InflightLimits } from '#etcd/raft/replication/inflights.ts';
@@ -169,7 +169,7 @@ function readLog(r: Reader, settings: RaftSettings): RaftLog {
   return log;
 }
 
-function writeCore(w: Writer, core: Core): void {
+function writeCore(w: Writer, core: RaftState): void {
   for (const word of core.settings.prng.save()) w.u32(word);
   w.u64(core.id).varint(core.term).u64(core.vote).u64(core.lead);
   w.varint(core.electionElapsed).varint(core.randomizedElectionTimeout);

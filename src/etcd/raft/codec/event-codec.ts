@@ -1,6 +1,6 @@
 /** The binary form of events: the stable number of the type, then its fields in the order of the table in event.ts. */
 
-import { present } from '#base/assert.ts';
+import { assertDefined } from '#base/assert.ts';
 import type { NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, encodeWith, Reader, type Writer } from '#base/codec.ts';
@@ -88,7 +88,7 @@ function readField(r: Reader, spec: FieldSpec): unknown {
 
 /** Appends one event to `w`. */
 export function writeEvent(w: Writer, event: RaftEvent): void {
-  const { id, fields } = present(LAYOUT_BY_TYPE.get(event.type), 'type of an event');
+  const { id, fields } = assertDefined(LAYOUT_BY_TYPE.get(event.type), 'type of an event');
   w.varint(id);
   const values = event as unknown as Readonly<Record<string, unknown>>; // read by the names in the table
   for (const { name, spec } of fields) writeField(w, spec, values[name]);

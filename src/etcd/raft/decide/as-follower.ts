@@ -3,9 +3,9 @@
  * it was carried out.
  */
 
-import type { Decision } from '#base/decision.ts';
+import type { ManualAction } from '#base/decision.ts';
 import { logIndex, term as termOf, type LogIndex } from '#base/brand.ts';
-import type { Core } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/core.ts';
 import type { MsgApp, MsgHeartbeat, MsgSnap } from '#etcd/raft/message.ts';
 import { becomeFollower } from '#etcd/raft/roles.ts';
 import { send, sendAfterAppend } from '#etcd/raft/send.ts';
@@ -15,7 +15,7 @@ type FromLeader = MsgApp | MsgHeartbeat | MsgSnap;
 /**
  * Takes the sender for its leader. A term never goes down for that: a leader of an earlier one is followed in this one.
  */
-function follow(core: Core, { from, term }: FromLeader): void {
+function follow(core: RaftState, { from, term }: FromLeader): void {
   if (term > core.term) becomeFollower(core, term, from, 'higher-term');
   else if (core.role.type !== 'follower') becomeFollower(core, core.term, from, 'leader-of-this-term');
   core.electionElapsed = 0;
@@ -25,7 +25,7 @@ function follow(core: Core, { from, term }: FromLeader): void {
 }
 
 /** Says that everything up to `index` is here, in the term in which it was sent: its sender heeds no other. */
-function acknowledgeAs(core: Core, { from, term }: FromLeader, index: LogIndex): void {
+function acknowledgeAs(core: RaftState, { from, term }: FromLeader, index: LogIndex): void {
   const nothing = { reject: false, rejectHint: logIndex(0), logTerm: termOf(0) };
   sendAfterAppend(core, { type: 'MsgAppResp', from: core.id, to: from, term, index, ...nothing });
 }
@@ -33,7 +33,7 @@ function acknowledgeAs(core: Core, { from, term }: FromLeader, index: LogIndex):
 const lastOf = ({ index, entries }: MsgApp): LogIndex => logIndex(index + entries.length);
 
 /** Takes entries over that do not fit, says that they are stored when they are not, or refuses good ones. */
-export function decideAppend(core: Core, message: MsgApp, { does }: Decision): boolean {
+export function decideAppend(core: RaftState, message: MsgApp, { does }: ManualAction): boolean {
   switch (does) {
     case 'append':
       return takeOver(core, message);
@@ -52,7 +52,7 @@ export function decideAppend(core: Core, message: MsgApp, { does }: Decision): b
  * Whatever stands before them. What is committed here is applied, and stays as it is; an entry without one before it
  * has no place.
  */
-function takeOver(core: Core, message: MsgApp): boolean {
+function takeOver(core: RaftState, message: MsgApp): boolean {
   const { log } = core;
   const news = message.entries.filter(({ index }) => index > log.committed);
   const before = logIndex((news[0]?.index ?? message.index + 1) - 1);
@@ -63,7 +63,7 @@ function takeOver(core: Core, message: MsgApp): boolean {
   return true;
 }
 
-function refuse(core: Core, message: MsgApp): boolean {
+function refuse(core: RaftState, message: MsgApp): boolean {
   follow(core, message);
   const { index, logTerm, from } = message;
   const hint = core.log.findConflictByTerm(logIndex(Math.min(index - 1, core.log.lastIndex())), logTerm);
@@ -75,7 +75,7 @@ function refuse(core: Core, message: MsgApp): boolean {
 }
 
 /** Obeys a leader whose term is over. */
-export function decideHeartbeat(core: Core, message: MsgHeartbeat, { does }: Decision): boolean {
+export function decideHeartbeat(core: RaftState, message: MsgHeartbeat, { does }: ManualAction): boolean {
   if (does !== 'append' || message.term >= core.term) return false;
   follow(core, message);
   core.log.commitTo(logIndex(Math.min(message.commit, core.log.lastIndex())), 'told-by-leader');
@@ -84,7 +84,7 @@ export function decideHeartbeat(core: Core, message: MsgHeartbeat, { does }: Dec
 }
 
 /** Says that it has the snapshot, and keeps its log. */
-export function decideSnapshot(core: Core, message: MsgSnap, { does }: Decision): boolean {
+export function decideSnapshot(core: RaftState, message: MsgSnap, { does }: ManualAction): boolean {
   if (does !== 'acknowledge') return false;
   follow(core, message);
   acknowledgeAs(core, message, message.snapshot.index);

@@ -3,10 +3,10 @@
  * whether it was carried out.
  */
 
-import type { Decision } from '#base/decision.ts';
+import type { ManualAction } from '#base/decision.ts';
 import { logIndex, type LogIndex, type NodeId } from '#base/brand.ts';
 import { compareIds, isVoter } from '#etcd/raft/membership/configuration.ts';
-import type { Core, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
 import { handleAppendResponse, resumeFlow } from '#etcd/raft/step/leader-answers.ts';
 import type { MsgAppResp, MsgProp, MsgReadIndex } from '#etcd/raft/message.ts';
 import { raiseMatch } from '#etcd/raft/replication/progress.ts';
@@ -15,7 +15,7 @@ import { answerRead, releasePostponedReads } from '#etcd/raft/reads/reads.ts';
 import { broadcastAppend, maybeSendAppend } from '#etcd/raft/replication/replicate.ts';
 
 /** Calls everything up to `index` committed, whoever has it. @returns whether that is news */
-function commitUpTo(core: Core, role: LeaderRole, index: number): boolean {
+function commitUpTo(core: RaftState, role: LeaderRole, index: number): boolean {
   const { log } = core;
   const to: LogIndex = logIndex(Math.min(index, log.lastIndex()));
   if (to <= log.committed) return false;
@@ -29,7 +29,7 @@ function commitUpTo(core: Core, role: LeaderRole, index: number): boolean {
 }
 
 /** Commits more or less than a majority has, or takes a refusal for a yes. */
-export function decideAnswer(core: Core, message: MsgAppResp, { does, index }: Decision): boolean {
+export function decideAnswer(core: RaftState, message: MsgAppResp, { does, index }: ManualAction): boolean {
   const { role } = core;
   const progress = role.type === 'leader' ? role.progress.get(message.from) : undefined;
   if (role.type !== 'leader' || progress === undefined || message.term !== core.term) return false;
@@ -46,7 +46,7 @@ export function decideAnswer(core: Core, message: MsgAppResp, { does, index }: D
 }
 
 /** Calls a proposal committed as soon as it stands in the own log. */
-export function decideProposal(core: Core, message: MsgProp, { does }: Decision): boolean {
+export function decideProposal(core: RaftState, message: MsgProp, { does }: ManualAction): boolean {
   const { role } = core;
   if (role.type !== 'leader' || does !== 'commit' || propose(core, role, message.entries) !== undefined) return false;
   commitUpTo(core, role, core.log.lastIndex());
@@ -55,7 +55,7 @@ export function decideProposal(core: Core, message: MsgProp, { does }: Decision)
 }
 
 /** Answers a read out of what it has itself. */
-export function decideRead(core: Core, message: MsgReadIndex, { does }: Decision): boolean {
+export function decideRead(core: RaftState, message: MsgReadIndex, { does }: ManualAction): boolean {
   if (core.role.type !== 'leader' || does !== 'answer') return false;
   answerRead(core, { from: message.from, context: message.context }, core.log.committed, [core.id]);
   return true;

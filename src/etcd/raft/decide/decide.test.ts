@@ -4,12 +4,12 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import type { Decision } from '#base/decision.ts';
+import type { ManualAction } from '#base/decision.ts';
 import { utf8 } from '#base/bytes.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import {
   entriesOf,
-  Lone,
+  TestNode,
   msgApp,
   msgAppResp,
   msgHeartbeat,
@@ -24,29 +24,29 @@ import {
 import { id } from '#etcd/raft/testing/network.ts';
 
 /** A node in term 3 with a log of terms 1, 2, 2. */
-const follower = (start: NodeStart = {}): Lone => new Lone({ log: [1, 2, 2], term: 3, ...start });
-const candidate = (voters: readonly number[] = [1, 2, 3, 4, 5]): Lone => {
+const follower = (start: NodeStart = {}): TestNode => new TestNode({ log: [1, 2, 2], term: 3, ...start });
+const candidate = (voters: readonly number[] = [1, 2, 3, 4, 5]): TestNode => {
   const lone = follower({ voters });
   lone.node.campaign();
   lone.flush();
   return lone;
 };
 /** A leader of term 4 with an entry of its own at index 4, and one that somebody proposed behind it. */
-const leader = (voters: readonly number[] = [1, 2, 3, 4, 5]): Lone => {
+const leader = (voters: readonly number[] = [1, 2, 3, 4, 5]): TestNode => {
   const lone = follower({ voters }).lead();
   lone.node.propose(utf8('x'));
   lone.flush();
   return lone;
 };
 
-function decided(lone: Lone, message: Message, decision?: Decision) {
+function decided(lone: TestNode, message: Message, decision?: ManualAction) {
   lone.node.step(message, decision);
   const sent = lone.flush();
   return { status: lone.status, log: lone.logTerms, sent };
 }
 
 describe('the right decision', () => {
-  it.each<readonly [string, () => Lone, Message, Decision]>([
+  it.each<readonly [string, () => TestNode, Message, ManualAction]>([
     ['a vote', follower, msgVote('MsgVote', { from: 2, term: 4 }, 2, 3), { does: 'grant' }],
     ['no vote', () => follower({ vote: 3 }), msgVote('MsgVote', { from: 2, term: 3 }, 2, 3), { does: 'refuse' }],
     ['no vote for an old log', follower, msgVote('MsgVote', { from: 2, term: 4 }, 1, 9), { does: 'refuse' }],

@@ -4,8 +4,8 @@
  * wrong decision leads to is what the rules make of it.
  */
 
-import type { Decision } from '#base/decision.ts';
-import type { Core } from '#etcd/raft/core.ts';
+import type { ManualAction } from '#base/decision.ts';
+import type { RaftState } from '#etcd/raft/core.ts';
 import { decideAnswer, decideProposal, decideRead } from '#etcd/raft/decide/as-leader.ts';
 import { decideAppend, decideHeartbeat, decideSnapshot } from '#etcd/raft/decide/as-follower.ts';
 import { decideCount, decideTerm, decideVote } from '#etcd/raft/decide/in-election.ts';
@@ -14,13 +14,13 @@ import type { Message } from '#etcd/raft/message.ts';
 import { step } from '#etcd/raft/step/step.ts';
 
 /** Handles one message as somebody decided. */
-export function decide(core: Core, message: Message, decision: Decision): StepResult {
+export function decide(core: RaftState, message: Message, decision: ManualAction): StepResult {
   if (decision.does === 'ignore') return undefined;
   return isCarriedOut(core, message, decision) ? undefined : step(core, message);
 }
 
 /** @returns false if the node has to take its own step */
-function isCarriedOut(core: Core, message: Message, decision: Decision): boolean {
+function isCarriedOut(core: RaftState, message: Message, decision: ManualAction): boolean {
   if (decideTerm(core, message, decision)) return true;
   switch (message.type) {
     case 'MsgVote':

@@ -3,9 +3,9 @@
  * was carried out.
  */
 
-import type { Decision } from '#base/decision.ts';
+import type { ManualAction } from '#base/decision.ts';
 import { NO_NODE } from '#base/brand.ts';
-import type { Core } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/core.ts';
 import { campaign, countVote } from '#etcd/raft/elections/election.ts';
 import type { Message, MsgVote, MsgVoteResp } from '#etcd/raft/message.ts';
 import { broadcastAppend } from '#etcd/raft/replication/replicate.ts';
@@ -14,7 +14,7 @@ import { sendAfterAppend } from '#etcd/raft/send.ts';
 import { ballotOf } from '#etcd/raft/elections/vote.ts';
 
 /** Grants a vote that may not be given, or refuses one that may. */
-export function decideVote(core: Core, message: MsgVote, { does }: Decision): boolean {
+export function decideVote(core: RaftState, message: MsgVote, { does }: ManualAction): boolean {
   if (does !== 'grant' && does !== 'refuse') return false;
   const isReal = message.type === 'MsgVote';
   if (isReal && message.term > core.term) becomeFollower(core, message.term, NO_NODE, 'higher-term');
@@ -32,13 +32,13 @@ export function decideVote(core: Core, message: MsgVote, { does }: Decision): bo
 }
 
 /** The reason that a refusal out of the blue is nearest to: the trace has no word for a whim. */
-const refusalFor = (core: Core, message: MsgVote): 'lower-term' | 'voted-for-other' | 'log-not-up-to-date' => {
+const refusalFor = (core: RaftState, message: MsgVote): 'lower-term' | 'voted-for-other' | 'log-not-up-to-date' => {
   if (message.term < core.term) return 'lower-term';
   return core.vote !== NO_NODE && core.vote !== message.from ? 'voted-for-other' : 'log-not-up-to-date';
 };
 
 /** Leads without a majority, or does not lead with one. Before the election itself, leading means to begin it. */
-export function decideCount(core: Core, message: MsgVoteResp, { does }: Decision): boolean {
+export function decideCount(core: RaftState, message: MsgVoteResp, { does }: ManualAction): boolean {
   const { role } = core;
   if (role.type !== 'candidate' && role.type !== 'pre-candidate') return false;
   if ((message.type === 'MsgVoteResp') !== (role.type === 'candidate') || (does !== 'lead' && does !== 'wait' && does !== 'step-down'))
@@ -51,7 +51,7 @@ export function decideCount(core: Core, message: MsgVoteResp, { does }: Decision
 }
 
 /** Goes on leading, or begins to, in a term in which it hears of somebody else. */
-export function decideTerm(core: Core, message: Message, { does }: Decision): boolean {
+export function decideTerm(core: RaftState, message: Message, { does }: ManualAction): boolean {
   const { role } = core;
   if (does !== 'lead' || message.term < core.term || message.type === 'MsgVoteResp' || message.type === 'MsgPreVoteResp') return false;
   if (role.type === 'leader' && message.term > core.term) {

@@ -5,7 +5,7 @@
 import { assert } from '#base/assert.ts';
 import { logIndex, term as termOf } from '#base/brand.ts';
 import { isLearner, isVoter, voterIds } from '#etcd/raft/membership/configuration.ts';
-import type { CandidateRole, Core } from '#etcd/raft/core.ts';
+import type { CandidateRole, RaftState } from '#etcd/raft/core.ts';
 import type { RaftEventFields } from '#etcd/raft/event.ts';
 import type { MsgVoteResp } from '#etcd/raft/message.ts';
 import { jointVote, type VoteResult } from '#etcd/raft/membership/quorum.ts';
@@ -16,7 +16,7 @@ import { send, sendAfterAppend } from '#etcd/raft/send.ts';
 export type ElectionReason = RaftEventFields<'election-started'>['reason'];
 
 /** Why this node cannot become leader, or undefined if it can. */
-export function unpromotableReason(core: Core): RaftEventFields<'unpromotable'>['reason'] | undefined {
+export function unpromotableReason(core: RaftState): RaftEventFields<'unpromotable'>['reason'] | undefined {
   if (isLearner(core.config, core.id)) return 'learner';
   if (!isVoter(core.config, core.id)) return 'not-in-configuration';
   return core.log.hasPendingSnapshot() ? 'snapshot-pending' : undefined;
@@ -26,7 +26,7 @@ export function unpromotableReason(core: Core): RaftEventFields<'unpromotable'>[
  * Starts an election unless something forbids it.
  * @param ticks how long nothing was heard of a leader
  */
-export function startElection(core: Core, reason: ElectionReason, ticks: number): void {
+export function startElection(core: RaftState, reason: ElectionReason, ticks: number): void {
   if (core.role.type === 'leader') {
     core.emit({ type: 'campaign-ignored-by-leader' });
     return;
@@ -49,7 +49,7 @@ export function startElection(core: Core, reason: ElectionReason, ticks: number)
 const SCAN_PAGE_BYTES = 1 << 20;
 
 /** True if a committed configuration change is not applied: this node does not know yet whom to ask for votes. */
-function hasUnappliedConfChange(core: Core): boolean {
+function hasUnappliedConfChange(core: RaftState): boolean {
   const { log } = core;
   for (let lo = log.applied + 1; lo <= log.committed;) {
     const page = log.slice(logIndex(lo), logIndex(log.committed + 1), SCAN_PAGE_BYTES);
@@ -64,7 +64,7 @@ function hasUnappliedConfChange(core: Core): boolean {
  * Becomes candidate (or pre-candidate) and asks every voter; one that asked for this by a transfer is not held back by
  * leases.
  */
-export function campaign(core: Core, kind: 'pre-election' | 'election' | 'transfer'): void {
+export function campaign(core: RaftState, kind: 'pre-election' | 'election' | 'transfer'): void {
   const isPre = kind === 'pre-election';
   if (isPre) becomePreCandidate(core);
   else becomeCandidate(core);
@@ -84,7 +84,7 @@ export function campaign(core: Core, kind: 'pre-election' | 'election' | 'transf
 }
 
 /** Counts one answer; the first of each voter holds. */
-export function countVote(core: Core, role: CandidateRole, message: MsgVoteResp): VoteResult {
+export function countVote(core: RaftState, role: CandidateRole, message: MsgVoteResp): VoteResult {
   const { from, type, reject } = message;
   core.emit({ type: 'vote-received', message: type, peer: from, rejected: reject, term: core.term });
   if (!role.votes.has(from)) role.votes.set(from, !reject);

@@ -5,15 +5,15 @@ import { NO_NODE, nodeId } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
 import type { MsgVote } from '#etcd/raft/message.ts';
 import type { RoleType } from '#etcd/raft/state.ts';
-import { Lone, msgApp, msgAppResp, msgHeartbeat, msgVote, msgVoteResp, sentTo, type NodeStart } from '#etcd/raft/testing/build.ts';
+import { TestNode, msgApp, msgAppResp, msgHeartbeat, msgVote, msgVoteResp, sentTo, type NodeStart } from '#etcd/raft/testing/build.ts';
 import { id, Network, type NetworkOptions } from '#etcd/raft/testing/network.ts';
 
 const ROLES: readonly RoleType[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 
 /** A node in a role in exactly this term, with a log ending in term 2 at index 3. */
-function nodeIn(role: RoleType, at: number, start: NodeStart = {}): Lone {
+function nodeIn(role: RoleType, at: number, start: NodeStart = {}): TestNode {
   const before = role === 'candidate' || role === 'leader' ? at - 1 : at;
-  const lone = new Lone({ log: [1, 1, 2], term: before, ...start, config: { preVote: role === 'pre-candidate', ...start.config } });
+  const lone = new TestNode({ log: [1, 1, 2], term: before, ...start, config: { preVote: role === 'pre-candidate', ...start.config } });
   if (role === 'leader') lone.lead();
   else if (role !== 'follower') {
     lone.node.campaign();
@@ -63,7 +63,7 @@ describe('the vote matrix', () => {
     [id(3), id(2), true],
     [id(2), NO_NODE, false],
   ])('in its own term, with vote %o and leader %o: granted %s', (vote, lead, isGranted) => {
-    const lone = new Lone({ log: [1], term: 2, ...(vote === NO_NODE ? {} : { vote: Number(vote) }) });
+    const lone = new TestNode({ log: [1], term: 2, ...(vote === NO_NODE ? {} : { vote: Number(vote) }) });
     if (lead !== NO_NODE) lone.step(msgHeartbeat({ from: Number(lead), term: 2 }));
     const [answer] = sentTo(lone.step(msgVote('MsgVote', { from: 3, term: 2 }, 1, 1)), 3, 'MsgVoteResp');
     expect(answer?.reject).toBe(!isGranted);
@@ -354,7 +354,7 @@ describe('leadership transfer', () => {
     const candidate = nodeIn('candidate', 4);
     candidate.step({ type: 'MsgTimeoutNow', from: id(2), to: id(1), term: candidate.status.term });
     expect(candidate.eventsOf('timeout-now-ignored')).toHaveLength(1);
-    const outside = new Lone({ self: 9, term: 2, log: [1] });
+    const outside = new TestNode({ self: 9, term: 2, log: [1] });
     outside.step({ type: 'MsgTimeoutNow', from: id(2), to: id(9), term: outside.status.term });
     expect(outside.status.role).toBe('follower');
     expect(outside.eventsOf('unpromotable')).toEqual([{ type: 'unpromotable', reason: 'not-in-configuration' }]);
@@ -390,7 +390,7 @@ describe('nobody campaigns', () => {
   });
 
   it('who is a learner, however long it hears nothing', () => {
-    const lone = new Lone({ voters: [2, 3], learners: [1] });
+    const lone = new TestNode({ voters: [2, 3], learners: [1] });
     for (let i = 0; i < 100; i++) lone.node.tick();
     lone.node.campaign();
     expect(lone.status).toMatchObject({ role: 'follower', term: 0 });
@@ -398,7 +398,7 @@ describe('nobody campaigns', () => {
   });
 
   it('with an empty configuration', () => {
-    const lone = new Lone({ voters: [] });
+    const lone = new TestNode({ voters: [] });
     for (let i = 0; i < 100; i++) lone.node.tick();
     expect(lone.status.role).toBe('follower');
   });
@@ -406,7 +406,7 @@ describe('nobody campaigns', () => {
 
 it('ids of 64 bits stay whole', () => {
   const big = nodeId(0x8e9e05c52164694dn);
-  const lone = new Lone({ voters: [1, 2, 3] });
+  const lone = new TestNode({ voters: [1, 2, 3] });
   lone.step({ ...msgVote('MsgVote', { from: 2, term: 1 }, 0, 0), from: big });
   expect(lone.status.vote).toBe(big);
 });

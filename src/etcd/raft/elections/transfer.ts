@@ -2,16 +2,16 @@
 
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 import { isLearner } from '#etcd/raft/membership/configuration.ts';
-import type { Core, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
 import type { MsgTransferLeader } from '#etcd/raft/message.ts';
 import type { Progress } from '#etcd/raft/replication/progress.ts';
 import { maybeSendAppend } from '#etcd/raft/replication/replicate.ts';
 import { send } from '#etcd/raft/send.ts';
 
-const sendTimeoutNow = (core: Core, to: NodeId): void => send(core, { type: 'MsgTimeoutNow', from: core.id, to, term: core.term });
+const sendTimeoutNow = (core: RaftState, to: NodeId): void => send(core, { type: 'MsgTimeoutNow', from: core.id, to, term: core.term });
 
 /** Starts a transfer to the message's sender. Until it ends or an election timeout passes, proposals are refused. */
-export function handleTransferLeader(core: Core, role: LeaderRole, message: MsgTransferLeader, progress: Progress): void {
+export function handleTransferLeader(core: RaftState, role: LeaderRole, message: MsgTransferLeader, progress: Progress): void {
   const peer = message.from;
   if (isLearner(core.config, peer)) {
     core.emit({ type: 'transfer-to-learner', peer });
@@ -41,7 +41,7 @@ export function handleTransferLeader(core: Core, role: LeaderRole, message: MsgT
 }
 
 /** Goes on with a transfer when its target has caught up. */
-export function continueTransfer(core: Core, role: LeaderRole, peer: NodeId, progress: Progress): void {
+export function continueTransfer(core: RaftState, role: LeaderRole, peer: NodeId, progress: Progress): void {
   if (peer !== role.transferee || progress.match !== core.log.lastIndex()) return;
   core.emit({ type: 'timeout-now-sent', peer });
   sendTimeoutNow(core, peer);

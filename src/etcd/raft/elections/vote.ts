@@ -5,7 +5,7 @@
 
 import { assert } from '#base/assert.ts';
 import { NO_NODE, type NodeId, type Term } from '#base/brand.ts';
-import type { Core } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/core.ts';
 import type { RaftEventFields } from '#etcd/raft/event.ts';
 import type { MsgVote } from '#etcd/raft/message.ts';
 import { sendAfterAppend } from '#etcd/raft/send.ts';
@@ -13,7 +13,7 @@ import { sendAfterAppend } from '#etcd/raft/send.ts';
 type Ballot = RaftEventFields<'vote-cast'>;
 
 /** Both sides of a request for a vote, for events. */
-export function ballotOf(core: Core, message: MsgVote): Ballot {
+export function ballotOf(core: RaftState, message: MsgVote): Ballot {
   const last = core.log.lastId();
   return {
     logTerm: last.term,
@@ -28,7 +28,7 @@ export function ballotOf(core: Core, message: MsgVote): Ballot {
 }
 
 /** True if a leader was heard of within the last election timeout, so that a higher term is not even looked at. */
-export function ignoresInLease(core: Core, message: MsgVote): boolean {
+export function ignoresInLease(core: RaftState, message: MsgVote): boolean {
   const { checkQuorum, electionTicks } = core.settings;
   const inLease = checkQuorum && core.lead !== NO_NODE && core.electionElapsed < electionTicks;
   if (!inLease || message.transfer) return false;
@@ -37,18 +37,18 @@ export function ignoresInLease(core: Core, message: MsgVote): boolean {
   return true;
 }
 
-function answer(core: Core, message: MsgVote, to: NodeId, term: Term, reject: boolean): void {
+function answer(core: RaftState, message: MsgVote, to: NodeId, term: Term, reject: boolean): void {
   sendAfterAppend(core, { type: message.type === 'MsgVote' ? 'MsgVoteResp' : 'MsgPreVoteResp', from: core.id, to, term, reject });
 }
 
 /** Refuses a pre-vote for a term that has passed, so that the sender learns of ours. */
-export function rejectOldPreVote(core: Core, message: MsgVote): void {
+export function rejectOldPreVote(core: RaftState, message: MsgVote): void {
   core.emit({ type: 'vote-rejected', ...ballotOf(core, message), reason: 'lower-term' });
   answer(core, message, message.from, core.term, true);
 }
 
 /** Why no vote can be given, or undefined if it can. */
-function refusalOf(core: Core, message: MsgVote): RaftEventFields<'vote-rejected'>['reason'] | undefined {
+function refusalOf(core: RaftState, message: MsgVote): RaftEventFields<'vote-rejected'>['reason'] | undefined {
   const { broken } = core.settings;
   const isFuturePreVote = message.type === 'MsgPreVote' && message.term > core.term;
   const isFree =
@@ -62,7 +62,7 @@ function refusalOf(core: Core, message: MsgVote): RaftEventFields<'vote-rejected
  * Grants or refuses a vote in the present term, or a pre-vote for it or a later one. Learners vote too: they may be
  * voters and not know yet.
  */
-export function handleVote(core: Core, message: MsgVote): void {
+export function handleVote(core: RaftState, message: MsgVote): void {
   const reason = refusalOf(core, message);
   if (reason !== undefined) {
     core.emit({ type: 'vote-rejected', ...ballotOf(core, message), reason });

@@ -12,7 +12,7 @@ import {
 } from '#etcd/raft/membership/conf-change-entry.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { APPLY_THREAD } from '#etcd/raft/message.ts';
-import { entry, Lone, msgApp, msgAppResp, msgVote, sentTo } from '#etcd/raft/testing/build.ts';
+import { entry, TestNode, msgApp, msgAppResp, msgVote, sentTo } from '#etcd/raft/testing/build.ts';
 import { id, Network } from '#etcd/raft/testing/network.ts';
 
 const change = (text: string, transition: ConfChangeTransition = 'auto'): ConfChange => ({
@@ -59,7 +59,7 @@ describe('adding and removing', () => {
   });
 
   it('leaves a joint configuration by itself only when its change is reported as applied', () => {
-    const lone = new Lone({ log: [1], commit: 1, applied: 1 }).lead();
+    const lone = new TestNode({ log: [1], commit: 1, applied: 1 }).lead();
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.proposeConfChange(change('v4 v5'));
     lone.flush();
@@ -106,7 +106,7 @@ describe('adding and removing', () => {
   });
 
   it('is refused while another change is not applied, and leaves an empty entry', () => {
-    const lone = new Lone({ log: [1], commit: 1, applied: 1 }).lead();
+    const lone = new TestNode({ log: [1], commit: 1, applied: 1 }).lead();
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.proposeConfChange(change('v4'));
     lone.node.proposeConfChange(change('v5'));
@@ -115,7 +115,7 @@ describe('adding and removing', () => {
   });
 
   it('is not refused where validation is switched off', () => {
-    const lone = new Lone({ log: [1], commit: 1, applied: 1, config: { disableConfChangeValidation: true } }).lead();
+    const lone = new TestNode({ log: [1], commit: 1, applied: 1, config: { disableConfChangeValidation: true } }).lead();
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.proposeConfChange(change('v4'));
     lone.node.proposeConfChange(LEAVE_JOINT);
@@ -124,13 +124,13 @@ describe('adding and removing', () => {
   });
 
   it('waits on a fresh leader until everything before its term is applied', () => {
-    const lone = new Lone({ log: [1, 1], commit: 1, applied: 1 }).lead();
+    const lone = new TestNode({ log: [1, 1], commit: 1, applied: 1 }).lead();
     lone.node.proposeConfChange(change('v4'));
     expect(lone.eventsOf('conf-change-ignored')).toMatchObject([{ reason: 'unapplied-change', pendingIndex: 2 }]);
   });
 
   it('to a smaller configuration commits at once what that has already, and tells everyone', () => {
-    const lone = new Lone({ voters: [1, 2], learners: [4], log: [1], commit: 1, applied: 1 }).lead();
+    const lone = new TestNode({ voters: [1, 2], learners: [4], log: [1], commit: 1, applied: 1 }).lead();
     lone.step(msgAppResp({ from: 4, term: 2 }, 2));
     lone.node.propose(utf8('x'));
     lone.flush();
@@ -141,7 +141,7 @@ describe('adding and removing', () => {
   });
 
   it('that commits nothing sends what there is to those who have not got it, and nothing empty', () => {
-    const lone = new Lone({ log: [1], commit: 1, applied: 1 }).lead();
+    const lone = new TestNode({ log: [1], commit: 1, applied: 1 }).lead();
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.applyConfChange(change('l4'));
     const sent = lone.flush();
@@ -163,7 +163,7 @@ describe('adding and removing', () => {
   });
 
   it('counts a new peer as active, so that the next check of the quorum does not depose the leader', () => {
-    const lone = new Lone({ voters: [1], log: [1], commit: 1, applied: 1, config: { checkQuorum: true } }).lead();
+    const lone = new TestNode({ voters: [1], log: [1], commit: 1, applied: 1, config: { checkQuorum: true } }).lead();
     lone.node.applyConfChange(change('v2'));
     expect(lone.status.progressById.get(id(2))).toMatchObject({ recentActive: true, match: 0 });
     for (let i = 0; i < 10; i++) lone.node.tick();
@@ -173,7 +173,7 @@ describe('adding and removing', () => {
   });
 
   it('whatever the order of its nodes, they are sent to in the order of their ids', () => {
-    const lone = new Lone({ self: 3, voters: [3, 5], log: [1], commit: 1, applied: 1, config: { checkQuorum: true } }).lead();
+    const lone = new TestNode({ self: 3, voters: [3, 5], log: [1], commit: 1, applied: 1, config: { checkQuorum: true } }).lead();
     for (const text of ['v4', 'v1']) lone.node.applyConfChange(change(text));
     lone.flush();
     for (const from of [1, 4, 5]) lone.step(msgAppResp({ from, to: 3, term: 2 }, 2));
@@ -188,7 +188,7 @@ describe('adding and removing', () => {
   });
 
   it('of a node that is there already changes nothing', () => {
-    const lone = new Lone({ log: [1], commit: 1, applied: 1 }).lead();
+    const lone = new TestNode({ log: [1], commit: 1, applied: 1 }).lead();
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     const before = lone.status.progressById;
     lone.node.applyConfChange(change('v2'));
@@ -196,14 +196,14 @@ describe('adding and removing', () => {
   });
 
   it('all voters is an assertion: it must never be committed', () => {
-    expect(() => new Lone({ voters: [1] }).node.applyConfChange(change('r1'))).toThrow('removed all voters');
+    expect(() => new TestNode({ voters: [1] }).node.applyConfChange(change('r1'))).toThrow('removed all voters');
   });
 });
 
 describe('a leader that is removed', () => {
   it('goes on leading without taking proposals, or steps down if it is set so', () => {
     for (const stepDownOnRemoval of [false, true]) {
-      const lone = new Lone({ log: [1], commit: 1, applied: 1, config: { stepDownOnRemoval } }).lead();
+      const lone = new TestNode({ log: [1], commit: 1, applied: 1, config: { stepDownOnRemoval } }).lead();
       lone.node.applyConfChange(change('r1'));
       expect(lone.status).toMatchObject({ role: stepDownOnRemoval ? 'follower' : 'leader', lead: stepDownOnRemoval ? NO_NODE : id(1) });
       expect(lone.node.propose(utf8('x'))).toMatchObject({
@@ -214,14 +214,14 @@ describe('a leader that is removed', () => {
   });
 
   it('or demoted, too', () => {
-    const lone = new Lone({ log: [1], commit: 1, applied: 1, config: { stepDownOnRemoval: true } }).lead();
+    const lone = new TestNode({ log: [1], commit: 1, applied: 1, config: { stepDownOnRemoval: true } }).lead();
     lone.node.applyConfChange(change('l1'));
     expect(lone.status.role).toBe('follower');
     expect(lone.eventsOf('became-follower').at(-1)).toMatchObject({ reason: 'left-voters' });
   });
 
   it('gives up a transfer to a node that left', () => {
-    const lone = new Lone({ log: [1], commit: 1, applied: 1 }).lead();
+    const lone = new TestNode({ log: [1], commit: 1, applied: 1 }).lead();
     lone.node.transferLeader(id(3));
     lone.node.applyConfChange(change('r3'));
     expect(lone.status.transferee).toBe(NO_NODE);
@@ -230,7 +230,7 @@ describe('a leader that is removed', () => {
 
 describe('campaigns and changes', () => {
   it('nobody campaigns with a committed change that is not applied', () => {
-    const lone = new Lone({ log: [1], commit: 1, applied: 1 });
+    const lone = new TestNode({ log: [1], commit: 1, applied: 1 });
     const data = encodeConfChange(changeV1('v4'));
     const entry = { type: 'EntryConfChange', term: lone.status.term, index: lone.status.lastIndex, data } as const;
     lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, [{ ...entry, index: (entry.index + 1) as typeof entry.index }], 2));
@@ -248,7 +248,7 @@ describe('campaigns and changes', () => {
 
   it('nobody campaigns with a change among entries that are not applied, however many there are of them', () => {
     const isBlocked = (entries: readonly Entry[]): boolean => {
-      const lone = new Lone({ log: [1], commit: 1, applied: 1 });
+      const lone = new TestNode({ log: [1], commit: 1, applied: 1 });
       lone.node.step(msgApp({ from: 2, term: 1 }, 1, 1, entries, 9));
       lone.node.campaign();
       return lone.status.role === 'follower';
@@ -264,7 +264,7 @@ describe('campaigns and changes', () => {
   });
 
   it('nobody campaigns over entries that were compacted before they were applied: that is an assertion', () => {
-    const lone = new Lone({ log: [1, 1, 1], commit: 3, applied: 1 });
+    const lone = new TestNode({ log: [1, 1, 1], commit: 3, applied: 1 });
     lone.storage.compact(lone.status.lastIndex);
     expect(() => lone.node.campaign()).toThrow('entries from 2 on are committed and not applied, but compacted');
   });
@@ -296,13 +296,13 @@ describe('learners', () => {
   });
 
   it('vote when they are asked: they may be voters and not know it yet', () => {
-    const lone = new Lone({ self: 3, voters: [1, 2], learners: [3] });
+    const lone = new TestNode({ self: 3, voters: [1, 2], learners: [3] });
     const [answer] = sentTo(lone.step(msgVote('MsgVote', { from: 1, to: 3, term: 1 }, 0, 0)), 1, 'MsgVoteResp');
     expect(answer?.reject).toBe(false);
   });
 
   it('whose vote does not count where they are known as learners', () => {
-    const lone = new Lone({ voters: [1, 2], learners: [3] });
+    const lone = new TestNode({ voters: [1, 2], learners: [3] });
     lone.node.campaign();
     lone.flush();
     lone.step({ type: 'MsgVoteResp', from: id(3), to: id(1), term: lone.status.term, reject: false });

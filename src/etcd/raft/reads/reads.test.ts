@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { ReadQueue } from '#etcd/raft/reads/read-only.ts';
 import { logIndex, NO_NODE } from '#base/brand.ts';
-import { Lone, msgAppResp } from '#etcd/raft/testing/build.ts';
+import { TestNode, msgAppResp } from '#etcd/raft/testing/build.ts';
 import { id, Network } from '#etcd/raft/testing/network.ts';
 
 const answers = (net: Network, n: number): string[] => net.peer(n).reads.map(({ index, context }) => `${fromUtf8(context)}@${index}`);
@@ -65,7 +65,7 @@ describe('ReadIndex', () => {
   });
 
   it('without a known leader is dropped', () => {
-    const lone = new Lone();
+    const lone = new TestNode();
     lone.node.readIndex(utf8('r'));
     expect(lone.eventsOf('read-dropped-without-leader')).toHaveLength(1);
     expect(lone.flush()).toEqual([]);
@@ -109,7 +109,7 @@ describe('ReadIndex', () => {
     [2, 4],
     [4, 2],
   ])('needs both halves of a joint configuration: %i first', (first, second) => {
-    const lone = new Lone({ voters: [1, 2, 3], log: [1], commit: 1, applied: 1 }).lead();
+    const lone = new TestNode({ voters: [1, 2, 3], log: [1], commit: 1, applied: 1 }).lead();
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.applyConfChange({
       version: 2,
@@ -136,7 +136,7 @@ describe('ReadIndex', () => {
     ['the only voter', { voters: [1] }, [id(1)]],
     ['a leader under leases', { config: { readOnly: 'lease-based', checkQuorum: true } }, []],
   ] as const)('tells who confirmed it: %s', (_who, start, acks) => {
-    const lone = new Lone({ log: [1], commit: 1, applied: 1, ...start }).lead();
+    const lone = new TestNode({ log: [1], commit: 1, applied: 1, ...start }).lead();
     if (lone.status.commit < 2) lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.readIndex(utf8('r'));
     expect(lone.eventsOf('read-confirmed')).toEqual([{ type: 'read-confirmed', index: 2, acks }]);
@@ -144,7 +144,7 @@ describe('ReadIndex', () => {
   });
 
   it('that comes back to who asked is answered here, without a message', () => {
-    const lone = new Lone({ voters: [1], log: [1], commit: 1, applied: 1 }).lead();
+    const lone = new TestNode({ voters: [1], log: [1], commit: 1, applied: 1 }).lead();
     lone.flush();
     lone.node.stepLocal({ type: 'MsgReadIndex', from: id(1), to: id(1), term: lone.status.term, context: utf8('r') });
     expect(lone.node.peekReady().readStates).toEqual([{ index: 2, context: utf8('r') }]);
@@ -152,7 +152,7 @@ describe('ReadIndex', () => {
   });
 
   it('that waited is started once', () => {
-    const lone = new Lone({ log: [1], commit: 1, applied: 1, config: { readOnly: 'lease-based', checkQuorum: true } }).lead();
+    const lone = new TestNode({ log: [1], commit: 1, applied: 1, config: { readOnly: 'lease-based', checkQuorum: true } }).lead();
     lone.node.readIndex(utf8('r'));
     expect(lone.eventsOf('read-confirmed')).toEqual([]);
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));

@@ -3,14 +3,14 @@
 import { NO_NODE, type LogIndex, type NodeId } from '#base/brand.ts';
 import { hasCommittedInTerm } from '#etcd/raft/replication/commit.ts';
 import { isJoint } from '#etcd/raft/membership/configuration.ts';
-import type { Core, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
 import type { MsgReadIndex } from '#etcd/raft/message.ts';
 import type { ReadRequest } from '#etcd/raft/reads/read-only.ts';
 import { broadcastHeartbeatWith } from '#etcd/raft/replication/replicate.ts';
 import { send } from '#etcd/raft/send.ts';
 
 /** Gives the index to who asked: the application here, or another node. */
-export function answerRead(core: Core, request: ReadRequest, index: LogIndex, acks: readonly NodeId[]): void {
+export function answerRead(core: RaftState, request: ReadRequest, index: LogIndex, acks: readonly NodeId[]): void {
   core.emit({ type: 'read-confirmed', index, acks });
   const { from, context } = request;
   if (from === NO_NODE || from === core.id) core.readStates.push({ index, context });
@@ -18,7 +18,7 @@ export function answerRead(core: Core, request: ReadRequest, index: LogIndex, ac
 }
 
 /** A leader's answer: at once if it is the only voter, after its first commit otherwise. */
-export function handleReadIndex(core: Core, role: LeaderRole, message: MsgReadIndex): void {
+export function handleReadIndex(core: RaftState, role: LeaderRole, message: MsgReadIndex): void {
   const request = { from: message.from, context: message.context };
   const isSingle = core.config.voters.length === 1 && !isJoint(core.config);
   if (isSingle) {
@@ -32,7 +32,7 @@ export function handleReadIndex(core: Core, role: LeaderRole, message: MsgReadIn
   }
 }
 
-function startRead(core: Core, role: LeaderRole, request: ReadRequest): void {
+function startRead(core: RaftState, role: LeaderRole, request: ReadRequest): void {
   if (core.settings.readOnly === 'lease-based' || core.settings.broken.readWithoutQuorum === true) {
     answerRead(core, request, core.log.committed, []);
     return;
@@ -43,7 +43,7 @@ function startRead(core: Core, role: LeaderRole, request: ReadRequest): void {
 }
 
 /** Starts the reads that waited for this leader's first commit. */
-export function releasePostponedReads(core: Core, role: LeaderRole): void {
+export function releasePostponedReads(core: RaftState, role: LeaderRole): void {
   if (role.postponedReads.length === 0 || !hasCommittedInTerm(core)) return;
   const requests = role.postponedReads;
   role.postponedReads = [];

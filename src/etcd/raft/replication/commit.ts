@@ -2,11 +2,11 @@
 
 import { logIndex, type LogIndex, type NodeId } from '#base/brand.ts';
 import { compareIds, isVoter, voterIds } from '#etcd/raft/membership/configuration.ts';
-import type { Core, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
 import { jointCommitted, majorityOf } from '#etcd/raft/membership/quorum.ts';
 
 /** The greatest index that a quorum has; Infinity without voters. */
-export function quorumIndex(core: Core, role: LeaderRole): number {
+export function quorumIndex(core: RaftState, role: LeaderRole): number {
   const acked = (id: NodeId): number | undefined => role.progress.get(id)?.match;
   const { broken } = core.settings;
   if (broken.commitWithoutMajority === true) {
@@ -29,7 +29,7 @@ function heldBy(ids: readonly NodeId[], count: number, acked: (id: NodeId) => nu
  * along with it, since counting their copies proves nothing (paper §5.4.2, figure 8).
  * @returns whether the commit index moved
  */
-export function maybeCommit(core: Core, role: LeaderRole): boolean {
+export function maybeCommit(core: RaftState, role: LeaderRole): boolean {
   const at = quorumIndex(core, role);
   const { log } = core;
   if (at <= log.committed || at > log.lastIndex()) return false;
@@ -47,4 +47,4 @@ export function maybeCommit(core: Core, role: LeaderRole): boolean {
  * True if this leader has committed an entry of its own term: only then is its commit index known to be the newest
  * (paper §8).
  */
-export const hasCommittedInTerm = (core: Core): boolean => core.log.termOrZero(core.log.committed) === core.term;
+export const hasCommittedInTerm = (core: RaftState): boolean => core.log.termOrZero(core.log.committed) === core.term;

@@ -1,13 +1,13 @@
 /** What a follower does with its leader's messages (paper §5.3, §7). */
 
 import { logIndex, term as termOf, type LogIndex, type NodeId } from '#base/brand.ts';
-import type { Core } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/core.ts';
 import { NO_LIMIT, type Entry } from '#etcd/raft/log/entry.ts';
 import type { MsgApp, MsgHeartbeat } from '#etcd/raft/message.ts';
 import { send, sendAfterAppend } from '#etcd/raft/send.ts';
 
 /** Tells the sender that everything up to `index` is here; leaves when it is durable. */
-export function acknowledge(core: Core, to: NodeId, index: LogIndex): void {
+export function acknowledge(core: RaftState, to: NodeId, index: LogIndex): void {
   sendAfterAppend(core, {
     type: 'MsgAppResp',
     from: core.id,
@@ -21,7 +21,7 @@ export function acknowledge(core: Core, to: NodeId, index: LogIndex): void {
 }
 
 /** Takes over entries, or says where the logs may agree. */
-export function handleAppend(core: Core, message: MsgApp): void {
+export function handleAppend(core: RaftState, message: MsgApp): void {
   const { log } = core;
   const previous = { term: message.logTerm, index: message.index };
   if (previous.index < log.committed) {
@@ -62,13 +62,13 @@ export function handleAppend(core: Core, message: MsgApp): void {
 }
 
 /** The entry before the message's; with Log Matching broken on purpose, whatever stands there. */
-function matchedOr(core: Core, message: MsgApp): { readonly term: MsgApp['logTerm']; readonly index: LogIndex } {
+function matchedOr(core: RaftState, message: MsgApp): { readonly term: MsgApp['logTerm']; readonly index: LogIndex } {
   const isBroken = core.settings.broken.skipLogMatching === true && message.index <= core.log.lastIndex();
   return { term: isBroken ? core.log.termOrZero(message.index) : message.logTerm, index: message.index };
 }
 
 /** Broken on purpose: what stands in the log already is taken for what the leader sent. */
-function keptOr(core: Core, { entries }: MsgApp): readonly Entry[] {
+function keptOr(core: RaftState, { entries }: MsgApp): readonly Entry[] {
   const { log } = core;
   return entries.map((entry) => {
     const own = entry.index > log.lastIndex() ? undefined : log.slice(entry.index, logIndex(entry.index + 1), NO_LIMIT);
@@ -77,7 +77,7 @@ function keptOr(core: Core, { entries }: MsgApp): readonly Entry[] {
 }
 
 /** A leader's sign of life, which may also move the commit index. */
-export function handleHeartbeat(core: Core, message: MsgHeartbeat): void {
+export function handleHeartbeat(core: RaftState, message: MsgHeartbeat): void {
   core.log.commitTo(message.commit, 'told-by-leader');
   send(core, { type: 'MsgHeartbeatResp', from: core.id, to: message.from, term: core.term, context: message.context });
 }

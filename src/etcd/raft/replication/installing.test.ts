@@ -9,7 +9,7 @@ import { handleSnapshot } from '#etcd/raft/step/snapshot.ts';
 import {
   entriesOf,
   entry,
-  Lone,
+  TestNode,
   msgApp,
   msgAppResp,
   msgSnap,
@@ -28,8 +28,8 @@ const changeOf = (text: string, transition: ConfChangeTransition = 'auto'): Conf
 });
 
 /** A leader of term 2 whose three entries everyone has. */
-function leader(start: NodeStart = {}): Lone {
-  const lone = new Lone({ log: [1, 1], commit: 2, applied: 2, ...start }).lead();
+function leader(start: NodeStart = {}): TestNode {
+  const lone = new TestNode({ log: [1, 1], commit: 2, applied: 2, ...start }).lead();
   for (const from of [...lone.status.config.voters, ...lone.status.config.learners]) {
     if (from !== lone.node.id) lone.step(msgAppResp({ from: Number(from), term: 2 }, 3));
   }
@@ -100,14 +100,14 @@ describe('a leader’s new configuration', () => {
 
 describe('a received snapshot', () => {
   it('without this node is answered with what is committed, not with what the log has', () => {
-    const lone = new Lone({ log: [1, 1, 1], commit: 1 });
+    const lone = new TestNode({ log: [1, 1, 1], commit: 1 });
     expect(lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [2, 3])))).toEqual([msgAppResp({ from: 1, to: 2, term: 1 }, 1)]);
     expect(lone.eventsOf('snapshot-ignored')).toEqual([{ type: 'snapshot-ignored', commit: 1, index: 9, snapshotTerm: 1 }]);
     expect(lone.eventsOf('snapshot-restored')).toEqual([]);
   });
 
   it('of entries that the log has says by what the commit index moved', () => {
-    const lone = new Lone({ log: [1, 1, 1], commit: 1 });
+    const lone = new TestNode({ log: [1, 1, 1], commit: 1 });
     lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(2, 1, [1, 2, 3])));
     expect(lone.eventsOf('commit-advanced')).toEqual([{ type: 'commit-advanced', previous: 1, index: 2, reason: 'snapshot', acks: [] }]);
   });
@@ -124,7 +124,7 @@ describe('a received snapshot', () => {
 
 describe('what is reported as applied', () => {
   it('never goes back: an answer of before a snapshot may come after it', () => {
-    const lone = new Lone({ log: [1, 1], term: 1, commit: 2, applied: 2 });
+    const lone = new TestNode({ log: [1, 1], term: 1, commit: 2, applied: 2 });
     lone.node.stepLocal({ type: 'MsgStorageApplyResp', from: APPLY_THREAD, to: id(1), term: lone.status.term, entries: [entry(1, 1)] });
     expect(lone.status.applied).toBe(2);
     lone.step(msgApp({ from: 2, term: 1 }, 1, 2, entriesOf(3, [1]), 3));
@@ -158,7 +158,7 @@ describe('what is reported as applied', () => {
 
 describe('votes of a node that a snapshot waits for', () => {
   it('do not make it leader', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     lone.node.step(msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [1, 2, 3])));
     lone.node.campaign();
     lone.node.step(msgVoteResp('MsgVoteResp', { from: 2, term: 1 }));

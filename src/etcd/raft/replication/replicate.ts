@@ -4,16 +4,16 @@ import { assert } from '#base/assert.ts';
 import { logIndex, type LogIndex, type NodeId } from '#base/brand.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { compareIds, isLearner } from '#etcd/raft/membership/configuration.ts';
-import type { Core, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
 import { payloadsSize, type Entry } from '#etcd/raft/log/entry.ts';
 import { becomeSnapshot, isPaused, recordAppend, viewProgress, type Progress, type ProgressView } from '#etcd/raft/replication/progress.ts';
 import { send } from '#etcd/raft/send.ts';
 
 /** A peer's progress as events and the status show it. */
-export const viewOf = (core: Core, id: NodeId, progress: Progress): ProgressView => viewProgress(progress, isLearner(core.config, id));
+export const viewOf = (core: RaftState, id: NodeId, progress: Progress): ProgressView => viewProgress(progress, isLearner(core.config, id));
 
 /** The peers, without this node, in the order of their ids. */
-export function peersOf(core: Core, role: LeaderRole): NodeId[] {
+export function peersOf(core: RaftState, role: LeaderRole): NodeId[] {
   return [...role.progress.keys()].filter((id) => id !== core.id).sort(compareIds);
 }
 
@@ -22,7 +22,7 @@ export function peersOf(core: Core, role: LeaderRole): NodeId[] {
  * @param whenEmpty `send` also without entries, to tell the commit index; `skip` otherwise
  * @returns whether something was sent
  */
-export function maybeSendAppend(core: Core, role: LeaderRole, to: NodeId, whenEmpty: 'send' | 'skip'): boolean {
+export function maybeSendAppend(core: RaftState, role: LeaderRole, to: NodeId, whenEmpty: 'send' | 'skip'): boolean {
   const progress = role.progress.get(to);
   if (progress === undefined || isPaused(progress)) return false;
   const previous = logIndex(progress.next - 1);
@@ -47,7 +47,7 @@ export function maybeSendAppend(core: Core, role: LeaderRole, to: NodeId, whenEm
 }
 
 /** Sends a snapshot to a peer that is there to receive it. */
-function maybeSendSnapshot(core: Core, to: NodeId, progress: Progress): boolean {
+function maybeSendSnapshot(core: RaftState, to: NodeId, progress: Progress): boolean {
   if (!progress.recentActive) {
     core.emit({ type: 'snapshot-not-sent-to-inactive', peer: to });
     return false;
@@ -74,17 +74,17 @@ function maybeSendSnapshot(core: Core, to: NodeId, progress: Progress): boolean 
 }
 
 /** Sends an append to every peer whose flow allows, with or without entries. */
-export function broadcastAppend(core: Core, role: LeaderRole): void {
+export function broadcastAppend(core: RaftState, role: LeaderRole): void {
   for (const id of peersOf(core, role)) maybeSendAppend(core, role, id, 'send');
 }
 
 /** Sends a heartbeat to every peer, with the context of the newest read that waits. */
-export function broadcastHeartbeat(core: Core, role: LeaderRole): void {
+export function broadcastHeartbeat(core: RaftState, role: LeaderRole): void {
   broadcastHeartbeatWith(core, role, role.reads.lastContext() ?? EMPTY_BYTES);
 }
 
 /** As {@link broadcastHeartbeat}, with the context of one read. */
-export function broadcastHeartbeatWith(core: Core, role: LeaderRole, context: Bytes): void {
+export function broadcastHeartbeatWith(core: RaftState, role: LeaderRole, context: Bytes): void {
   for (const to of peersOf(core, role)) {
     const progress = role.progress.get(to);
     if (progress === undefined) continue;

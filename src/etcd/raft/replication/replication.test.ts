@@ -8,7 +8,7 @@ import { APPLY_THREAD } from '#etcd/raft/message.ts';
 import {
   entriesOf,
   entry,
-  Lone,
+  TestNode,
   msgApp,
   msgAppResp,
   msgHeartbeat,
@@ -20,16 +20,16 @@ import {
 import { id, Network } from '#etcd/raft/testing/network.ts';
 
 /** A leader of term 2 that has committed its first entry, at index 3; node 3 is not heard of. */
-function leader(config: NonNullable<ConstructorParameters<typeof Lone>[0]>['config'] = {}): Lone {
-  const lone = new Lone({ log: [1, 1], term: 1, commit: 2, applied: 2, config }).lead();
+function leader(config: NonNullable<ConstructorParameters<typeof TestNode>[0]>['config'] = {}): TestNode {
+  const lone = new TestNode({ log: [1, 1], term: 1, commit: 2, applied: 2, config }).lead();
   lone.step(msgAppResp({ from: 2, term: 2 }, 3));
   expect(lone.status).toMatchObject({ commit: 3, term: 2 });
   return lone;
 }
-const progressOf = (lone: Lone, n: number): unknown => lone.status.progressById.get(id(n));
+const progressOf = (lone: TestNode, n: number): unknown => lone.status.progressById.get(id(n));
 const heartbeatResp = (from: number) =>
   ({ type: 'MsgHeartbeatResp', from: id(from), to: id(1), term: TERM_2, context: EMPTY_BYTES }) as const;
-const TERM_2 = new Lone({ log: [2] }).status.term;
+const TERM_2 = new TestNode({ log: [2] }).status.term;
 
 describe('flow', () => {
   it('probes until the peer’s log end is known: one append with entries at a time', () => {
@@ -43,7 +43,7 @@ describe('flow', () => {
   });
 
   it('of the leader to itself needs no probe', () => {
-    const lone = new Lone({ log: [1, 1] });
+    const lone = new TestNode({ log: [1, 1] });
     lone.node.campaign();
     lone.flush();
     lone.node.step({ type: 'MsgVoteResp', from: id(2), to: id(1), term: TERM_2, reject: false });
@@ -98,7 +98,7 @@ describe('flow', () => {
   });
 
   it('splits what it sends by size, one entry at least', () => {
-    const lone = new Lone({ log: [1, 1, 1, 1], commit: 4, applied: 4, config: { maxSizePerMessage: 0 } }).lead();
+    const lone = new TestNode({ log: [1, 1, 1, 1], commit: 4, applied: 4, config: { maxSizePerMessage: 0 } }).lead();
     lone.step(msgReject({ from: 2, term: 2 }, 4, 0, 0));
     const sent = lone.step(msgAppResp({ from: 2, term: 2 }, 1));
     expect(sentTo(sent, 2, 'MsgApp').map(({ entries }) => entries.length)).toEqual([1, 1, 1, 1]);
@@ -164,7 +164,7 @@ describe('flow', () => {
 
 describe('what a heartbeat tells of commits', () => {
   it('is never more than what is committed, even if the peer has more', () => {
-    const lone = new Lone({ voters: [1, 2, 3, 4, 5], log: [1], commit: 1, applied: 1 }).lead();
+    const lone = new TestNode({ voters: [1, 2, 3, 4, 5], log: [1], commit: 1, applied: 1 }).lead();
     lone.step(msgAppResp({ from: 2, term: 2 }, 2));
     lone.node.tick();
     expect(sentTo(lone.flush(), 2, 'MsgHeartbeat')[0]?.commit).toBe(1);
@@ -184,7 +184,7 @@ describe('a proposal that is refused', () => {
 describe('what a leader does on its own messages', () => {
   it('is a heartbeat, or a look at its quorum', () => {
     const lone = leader();
-    const none = { from: NO_NODE, to: NO_NODE, term: new Lone().status.term };
+    const none = { from: NO_NODE, to: NO_NODE, term: new TestNode().status.term };
     lone.node.stepLocal({ ...none, type: 'MsgBeat' });
     expect(lone.flush().map(({ type, to }) => [type, to])).toEqual([
       ['MsgHeartbeat', id(2)],
@@ -199,13 +199,13 @@ describe('what a leader does on its own messages', () => {
 
 describe('rejections', () => {
   it('with a hint of unknown term are followed by a probe right after it', () => {
-    const lone = new Lone({ log: [1, 1, 1, 1], commit: 1, applied: 1 }).lead();
+    const lone = new TestNode({ log: [1, 1, 1, 1], commit: 1, applied: 1 }).lead();
     const [probe] = sentTo(lone.step(msgReject({ from: 3, term: 2 }, 4, 2, 0)), 3, 'MsgApp');
     expect(probe).toMatchObject({ index: 2, logTerm: 1 });
   });
 
   it('tell the entry at the leader’s index, not a later one of a lower term', () => {
-    const lone = new Lone({ log: [1, 1, 2], term: 4 });
+    const lone = new TestNode({ log: [1, 1, 2], term: 4 });
     const [answer] = sentTo(lone.step(msgApp({ from: 2, term: 4 }, 3, 2)), 2, 'MsgAppResp');
     expect(answer).toMatchObject({ reject: true, index: 2, rejectHint: 2, logTerm: 1 });
   });
@@ -236,8 +236,8 @@ describe('rejections', () => {
     { leaderLog: [2, 2, 4, 4], followerLog: [], hintTerm: 0, hint: 0, next: 0 },
   ])('skip whole terms: %o', ({ leaderLog, followerLog, hintTerm, hint, next }) => {
     const top = Math.max(...leaderLog, ...followerLog, 0) + 1;
-    const lone = new Lone({ log: leaderLog, term: top }).lead();
-    const follower = new Lone({ self: 2, log: followerLog, term: lone.status.term });
+    const lone = new TestNode({ log: leaderLog, term: top }).lead();
+    const follower = new TestNode({ self: 2, log: followerLog, term: lone.status.term });
     const [answer] = sentTo(
       follower.step(msgApp({ from: 1, to: 2, term: lone.status.term }, leaderLog.at(-1) ?? 0, leaderLog.length)),
       1,
@@ -261,8 +261,8 @@ describe('rejections', () => {
         // after a split.
         const split = ours.findIndex((at, i) => at !== theirs[i]);
         const followerLog = split < 0 ? theirs : [...theirs.slice(0, split), ...theirs.slice(split).map((at) => at + 100)];
-        const lone = new Lone({ log: ours, term: 300 }).lead();
-        const follower = new Lone({ self: 2, log: followerLog, term: 300 });
+        const lone = new TestNode({ log: ours, term: 300 }).lead();
+        const follower = new TestNode({ self: 2, log: followerLog, term: 300 });
         const queue = lone.step({ ...heartbeatResp(2), term: lone.status.term });
         let rounds = 0;
         for (let message = queue.shift(); message !== undefined && rounds < 100; message = queue.shift()) {
@@ -280,12 +280,12 @@ describe('rejections', () => {
 
 describe('a follower', () => {
   it('answers an append from before its commit index with that index', () => {
-    const lone = new Lone({ log: [1, 1, 1], commit: 2 });
+    const lone = new TestNode({ log: [1, 1, 1], commit: 2 });
     expect(lone.step(msgApp({ from: 2, term: 1 }, 1, 1, entriesOf(2, [1, 1]), 3))).toEqual([msgAppResp({ from: 1, to: 2, term: 1 }, 2)]);
   });
 
   it('acknowledges only when its write is durable: the answer is in the same Ready as the entries', () => {
-    const lone = new Lone();
+    const lone = new TestNode();
     lone.node.step(msgApp({ from: 2, term: 1 }, 0, 0, entriesOf(1, [1])));
     const ready = lone.node.ready();
     expect(ready.entries).toHaveLength(1);
@@ -294,7 +294,7 @@ describe('a follower', () => {
   });
 
   it('says what it took over: only what it had not', () => {
-    const lone = new Lone({ log: [1, 1, 1] });
+    const lone = new TestNode({ log: [1, 1, 1] });
     lone.step(msgApp({ from: 2, term: 2 }, 0, 0, entriesOf(1, [1, 1])));
     expect(lone.eventsOf('entries-appended')).toEqual([]);
     lone.step(msgApp({ from: 2, term: 2 }, 1, 1, entriesOf(2, [1, 2])));
@@ -302,7 +302,7 @@ describe('a follower', () => {
   });
 
   it('stops at a commit index that it cannot have: its disk was lost', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     expect(() => lone.step(msgHeartbeat({ from: 2, term: 1 }, 5))).toThrow(
       'tocommit(5) is out of range [lastIndex(1)]. Was the raft log corrupted, truncated, or lost?',
     );
@@ -311,7 +311,7 @@ describe('a follower', () => {
 
 describe('snapshots', () => {
   /** A leader whose log begins after index 3. */
-  function compacted(): Lone {
+  function compacted(): TestNode {
     const lone = leader();
     lone.storage.createSnapshot(logIndex(3), lone.storage.snapshot().confState, EMPTY_BYTES);
     lone.storage.compact(logIndex(3));
@@ -400,7 +400,7 @@ describe('snapshots', () => {
   });
 
   it('replace a follower’s log and configuration', () => {
-    const lone = new Lone({ log: [1, 1], term: 1 });
+    const lone = new TestNode({ log: [1, 1], term: 1 });
     const sent = lone.step(msgSnap({ from: 2, term: 3 }, snapshotAt(9, 2, [1, 2], [4])));
     expect(sent).toEqual([msgAppResp({ from: 1, to: 2, term: 3 }, 9)]);
     expect(lone.status).toMatchObject({ commit: 9, applied: 9, lastIndex: 9, firstIndex: 10 });
@@ -408,27 +408,27 @@ describe('snapshots', () => {
   });
 
   it('that are older than what is committed are answered with the commit index', () => {
-    const lone = new Lone({ log: [1, 1, 1], commit: 3 });
+    const lone = new TestNode({ log: [1, 1, 1], commit: 3 });
     expect(lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(2, 1, [1, 2, 3])))).toEqual([msgAppResp({ from: 1, to: 2, term: 1 }, 3)]);
     expect(lone.eventsOf('snapshot-ignored')).toHaveLength(1);
   });
 
   it('of entries that the log has only move the commit index', () => {
-    const lone = new Lone({ log: [1, 1, 1], commit: 1 });
+    const lone = new TestNode({ log: [1, 1, 1], commit: 1 });
     expect(lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(2, 1, [1, 2, 3])))).toEqual([msgAppResp({ from: 1, to: 2, term: 1 }, 2)]);
     expect(lone.eventsOf('snapshot-fast-forwarded')).toMatchObject([{ index: 2, lastIndex: 3 }]);
     expect(lone.logTerms).toEqual([1, 1, 1]);
   });
 
   it('of a configuration without this node are not taken', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     lone.step(msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [2, 3])));
     expect(lone.status.lastIndex).toBe(1);
     expect(lone.eventsOf('snapshot-without-self')).toHaveLength(1);
   });
 
   it('keep a node from campaigning until they are applied', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     lone.node.step(msgSnap({ from: 2, term: 1 }, snapshotAt(9, 1, [1, 2, 3])));
     lone.node.campaign();
     expect(lone.status.role).toBe('follower');
@@ -439,7 +439,7 @@ describe('snapshots', () => {
   });
 
   it('in the middle of a joint configuration restore both halves', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     const joint = { ...snapshotAt(9, 1, [1, 2]).confState, votersOutgoing: [id(1), id(3)], learnersNext: [id(3)], autoLeave: true };
     lone.step(msgSnap({ from: 2, term: 1 }, { ...snapshotAt(9, 1, [1, 2]), confState: joint }));
     expect(lone.status.config).toEqual({
@@ -512,16 +512,16 @@ describe('the limit of uncommitted bytes', () => {
 
 describe('a restart', () => {
   it('continues from what was saved, and applies from where the application is', () => {
-    const lone = new Lone({ log: [1, 1, 2], term: 3, vote: 2, commit: 3, applied: 2 });
+    const lone = new TestNode({ log: [1, 1, 2], term: 3, vote: 2, commit: 3, applied: 2 });
     expect(lone.status).toMatchObject({ term: 3, vote: id(2), commit: 3, applied: 2, role: 'follower', lastIndex: 3 });
     expect(lone.node.ready().committedEntries).toEqual([entry(2, 3)]);
   });
 
   it('with nothing new has nothing to do', () => {
-    expect(new Lone({ log: [1, 1], commit: 2, applied: 2 }).node.hasReady()).toBe(false);
+    expect(new TestNode({ log: [1, 1], commit: 2, applied: 2 }).node.hasReady()).toBe(false);
   });
 
   it('stops at a saved commit index that the log cannot have', () => {
-    expect(() => new Lone({ log: [1, 1], commit: 9 })).toThrow('1 state.commit 9 is out of range [0, 2]');
+    expect(() => new TestNode({ log: [1, 1], commit: 9 })).toThrow('1 state.commit 9 is out of range [0, 2]');
   });
 });

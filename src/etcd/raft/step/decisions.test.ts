@@ -8,7 +8,7 @@ import { encodeConfChange, parseChanges, type ConfChange } from '#etcd/raft/memb
 import type { RaftEvent, RaftEventType } from '#etcd/raft/event.ts';
 import {
   entriesOf,
-  Lone,
+  TestNode,
   msgApp,
   msgAppResp,
   msgHeartbeat,
@@ -23,14 +23,14 @@ import {
 import { id } from '#etcd/raft/testing/network.ts';
 
 /** Events of these types that a run adds, in order. */
-function said(lone: Lone, types: readonly RaftEventType[], run: () => void): RaftEvent[] {
+function said(lone: TestNode, types: readonly RaftEventType[], run: () => void): RaftEvent[] {
   const before = lone.events.length;
   run();
   return lone.events.slice(before).filter(({ type }) => types.includes(type));
 }
 /** A leader of term 2 with three entries, of which all are committed by node 2's acknowledgement. */
-function leader(config: NodeStart['config'] = {}): Lone {
-  const lone = new Lone({ log: [1, 1], commit: 2, applied: 2, config }).lead();
+function leader(config: NodeStart['config'] = {}): TestNode {
+  const lone = new TestNode({ log: [1, 1], commit: 2, applied: 2, config }).lead();
   lone.step(msgAppResp({ from: 2, term: 2 }, 3));
   return lone;
 }
@@ -38,7 +38,7 @@ const ballot = { logTerm: 1, index: 1, peer: id(3), peerLogTerm: 1, peerIndex: 1
 
 describe('elections', () => {
   it('that are asked for, and why one becomes follower again', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     const types = ['election-started', 'became-follower', 'votes-counted'] as const;
     expect(said(lone, types, () => lone.node.campaign())).toEqual([{ type: 'election-started', term: 1, reason: 'asked', ticks: 0 }]);
     const lost = said(lone, types, () => {
@@ -54,7 +54,7 @@ describe('elections', () => {
   });
 
   it('that a leader asked for', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     lone.node.step({ type: 'MsgTimeoutNow', from: id(2), to: id(1), term: lone.status.term });
     expect(lone.eventsOf('timeout-now-received')).toEqual([{ type: 'timeout-now-received', term: 1, peer: id(2) }]);
     expect(lone.eventsOf('election-started')).toEqual([{ type: 'election-started', term: 1, reason: 'transfer', ticks: 0 }]);
@@ -62,7 +62,7 @@ describe('elections', () => {
   });
 
   it('are counted over voters alone', () => {
-    const lone = new Lone({ log: [1], learners: [9], voters: [1, 2, 3] });
+    const lone = new TestNode({ log: [1], learners: [9], voters: [1, 2, 3] });
     lone.node.campaign();
     lone.flush();
     lone.step(msgVoteResp('MsgVoteResp', { from: 9, term: 2 }));
@@ -71,7 +71,7 @@ describe('elections', () => {
 
   it('name the leader of a higher term that a message of a leader brings, and nobody for another message', () => {
     const lead = (message: Message): unknown => {
-      const lone = new Lone({ log: [1] });
+      const lone = new TestNode({ log: [1] });
       lone.step(message);
       return [lone.eventsOf('became-follower').at(-1)?.lead, lone.eventsOf('leader-found').length];
     };
@@ -83,7 +83,7 @@ describe('elections', () => {
   });
 
   it('find a leader once', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     lone.step(msgHeartbeat({ from: 2, term: 1 }), msgHeartbeat({ from: 2, term: 1 }), msgApp({ from: 2, term: 1 }, 1, 1));
     expect(lone.eventsOf('leader-found')).toEqual([{ type: 'leader-found', leader: id(2), term: 1 }]);
   });
@@ -92,7 +92,7 @@ describe('elections', () => {
 describe('votes', () => {
   it('that are refused, each for its reason', () => {
     const reasonOf = (start: NodeStart, hear: readonly Message[], type: 'MsgVote' | 'MsgPreVote', term: number): unknown => {
-      const lone = new Lone({ log: [1], ...start });
+      const lone = new TestNode({ log: [1], ...start });
       lone.step(...hear, msgVote(type, { from: 3, term }, 1, 1));
       return lone.eventsOf('vote-rejected')[0];
     };
@@ -117,7 +117,7 @@ describe('votes', () => {
   });
 
   it('that a lease holds back, with the ticks that are left of it', () => {
-    const lone = new Lone({ log: [1], config: { checkQuorum: true } });
+    const lone = new TestNode({ log: [1], config: { checkQuorum: true } });
     lone.step(msgHeartbeat({ from: 2, term: 1 }));
     for (let i = 0; i < 3; i++) lone.node.tick();
     lone.step(msgVote('MsgVote', { from: 3, term: 2 }, 1, 1));
@@ -129,7 +129,7 @@ describe('votes', () => {
 
 describe('what cannot be passed on', () => {
   it('is dropped with a word: proposals, reads and transfers without a leader', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     lone.node.propose(utf8('x'));
     lone.node.readIndex(utf8('r'));
     lone.node.transferLeader(id(2));
@@ -143,25 +143,25 @@ describe('what cannot be passed on', () => {
   });
 
   it('as a candidate', () => {
-    const lone = new Lone({ log: [1] });
+    const lone = new TestNode({ log: [1] });
     lone.node.campaign();
     expect(lone.node.propose(utf8('x'))).toEqual({ type: 'proposal-dropped', reason: 'no-leader' });
     expect(lone.events.at(-1)).toEqual({ type: 'proposal-dropped-without-leader', term: 2 });
   });
 
   it('nor forwarded where that is off', () => {
-    const lone = new Lone({ log: [1], config: { disableProposalForwarding: true } });
+    const lone = new TestNode({ log: [1], config: { disableProposalForwarding: true } });
     lone.step(msgHeartbeat({ from: 2, term: 1 }));
     lone.node.propose(utf8('x'));
     expect(lone.events.at(-1)).toEqual({ type: 'proposal-not-forwarded', leader: id(2), term: 1 });
   });
 
   it('goes on to the leader under the name of who asked first', () => {
-    const lone = new Lone({ self: 2, log: [1] });
+    const lone = new TestNode({ self: 2, log: [1] });
     lone.step(msgHeartbeat({ from: 1, to: 2, term: 1 }));
     const entries = [{ type: 'EntryNormal', data: utf8('x') }] as const;
     const term = lone.node.state().core.log.termOrZero(lone.status.lastIndex);
-    const none = { from: NO_NODE, to: NO_NODE, term: new Lone().status.term };
+    const none = { from: NO_NODE, to: NO_NODE, term: new TestNode().status.term };
     expect(lone.step({ ...none, from: id(3), to: id(2), type: 'MsgProp', entries })).toMatchObject([{ from: id(3), to: id(1), term: 0 }]);
     expect(lone.step({ ...none, from: id(3), to: id(2), type: 'MsgReadIndex', context: utf8('r') })).toMatchObject([
       { from: id(3), to: id(1), term: 0 },
@@ -229,7 +229,7 @@ describe('replication', () => {
   });
 
   it('of commits: by whom, and from where to where, in the order of ids', () => {
-    const lone = new Lone({ voters: [1, 2, 3, 4, 5], log: [1] });
+    const lone = new TestNode({ voters: [1, 2, 3, 4, 5], log: [1] });
     lone.node.applyConfChange({
       version: 2,
       transition: 'auto',
@@ -244,7 +244,7 @@ describe('replication', () => {
   });
 
   it('on the follower: heartbeats tell of commits too', () => {
-    const lone = new Lone({ log: [1, 1] });
+    const lone = new TestNode({ log: [1, 1] });
     lone.step(msgHeartbeat({ from: 2, term: 1 }, 1));
     expect(lone.eventsOf('commit-advanced')).toEqual([
       { type: 'commit-advanced', previous: 0, index: 1, reason: 'told-by-leader', acks: [] },
@@ -256,7 +256,7 @@ describe('replication', () => {
 
 describe('a leader without a quorum', () => {
   it('names who was active, in the order of ids, and why it is follower', () => {
-    const lone = new Lone({ self: 3, voters: [1, 2, 3, 4, 5], log: [1], config: { checkQuorum: true } }).lead();
+    const lone = new TestNode({ self: 3, voters: [1, 2, 3, 4, 5], log: [1], config: { checkQuorum: true } }).lead();
     lone.step(msgAppResp({ from: 2, to: 3, term: 2 }, 2));
     for (let i = 0; i < 10; i++) lone.node.tick();
     expect(lone.eventsOf('quorum-not-active')).toEqual([{ type: 'quorum-not-active', active: [id(2), id(3)] }]);

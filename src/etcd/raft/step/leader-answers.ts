@@ -2,7 +2,7 @@
 
 import type { LogIndex } from '#base/brand.ts';
 import { maybeCommit } from '#etcd/raft/replication/commit.ts';
-import type { Core, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
 import type { MsgAppResp, MsgHeartbeatResp, MsgSnapStatus, MsgUnreachable } from '#etcd/raft/message.ts';
 import {
   becomeProbe,
@@ -22,13 +22,13 @@ import { continueTransfer } from '#etcd/raft/elections/transfer.ts';
 import { compareIds } from '#etcd/raft/membership/configuration.ts';
 
 /** Takes in an acknowledgement or a rejection. */
-export function handleAppendResponse(core: Core, role: LeaderRole, message: MsgAppResp, progress: Progress): void {
+export function handleAppendResponse(core: RaftState, role: LeaderRole, message: MsgAppResp, progress: Progress): void {
   progress.recentActive = true;
   if (message.reject) handleRejection(core, role, message, progress);
   else handleAcknowledgement(core, role, message, progress);
 }
 
-function handleRejection(core: Core, role: LeaderRole, message: MsgAppResp, progress: Progress): void {
+function handleRejection(core: RaftState, role: LeaderRole, message: MsgAppResp, progress: Progress): void {
   const { from: peer, index, rejectHint, logTerm } = message;
   core.emit({ type: 'append-rejection-received', peer, hint: rejectHint, hintTerm: logTerm, index });
   // The peer's log ends in `logTerm` at the hint: ours can only agree where its term is not above that. This skips
@@ -43,7 +43,7 @@ function handleRejection(core: Core, role: LeaderRole, message: MsgAppResp, prog
   maybeSendAppend(core, role, peer, 'send');
 }
 
-function handleAcknowledgement(core: Core, role: LeaderRole, message: MsgAppResp, progress: Progress): void {
+function handleAcknowledgement(core: RaftState, role: LeaderRole, message: MsgAppResp, progress: Progress): void {
   const { from: peer, index } = message;
   // An acknowledgement of what is known already may still end probing.
   const isNews = raiseMatch(progress, index) || (progress.match === index && progress.flow.type === 'probe');
@@ -62,7 +62,7 @@ function handleAcknowledgement(core: Core, role: LeaderRole, message: MsgAppResp
 }
 
 /** A peer has entries: it is sent the next ones without waiting. */
-export function resumeFlow(core: Core, message: MsgAppResp, progress: Progress): void {
+export function resumeFlow(core: RaftState, message: MsgAppResp, progress: Progress): void {
   const { from: peer, index } = message;
   const { flow } = progress;
   if (flow.type === 'replicate') {
@@ -85,7 +85,7 @@ export function resumeFlow(core: Core, message: MsgAppResp, progress: Progress):
 }
 
 /** A peer is alive: send what it may have lost, and count its word for the reads that wait. */
-export function handleHeartbeatResponse(core: Core, role: LeaderRole, message: MsgHeartbeatResp, progress: Progress): void {
+export function handleHeartbeatResponse(core: RaftState, role: LeaderRole, message: MsgHeartbeatResp, progress: Progress): void {
   const { from: peer, context } = message;
   progress.recentActive = true;
   liftPause(progress);
@@ -98,7 +98,7 @@ export function handleHeartbeatResponse(core: Core, role: LeaderRole, message: M
 }
 
 /** The application reports how sending a snapshot ended. */
-export function handleSnapshotStatus(core: Core, message: MsgSnapStatus, progress: Progress): void {
+export function handleSnapshotStatus(core: RaftState, message: MsgSnapStatus, progress: Progress): void {
   if (progress.flow.type !== 'snapshot') return;
   const { from: peer, reject } = message;
   if (reject) becomeProbeAfterFailure(progress);
@@ -109,7 +109,7 @@ export function handleSnapshotStatus(core: Core, message: MsgSnapStatus, progres
 }
 
 /** The application reports that a message was not delivered: entries on their way may be lost, so probe. */
-export function handleUnreachable(core: Core, message: MsgUnreachable, progress: Progress): void {
+export function handleUnreachable(core: RaftState, message: MsgUnreachable, progress: Progress): void {
   const { from: peer } = message;
   if (progress.flow.type === 'replicate') becomeProbe(progress);
   core.emit({ type: 'peer-unreachable', peer, progress: viewOf(core, peer, progress) });

@@ -5,7 +5,7 @@ import { NO_NODE, term as termOf, type LogIndex } from '#base/brand.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { isSameConfState } from '#etcd/raft/membership/configuration.ts';
 import { restoreConfiguration } from '#etcd/raft/membership/conf-changer.ts';
-import type { Core } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/core.ts';
 import { acknowledge } from '#etcd/raft/replication/follow.ts';
 import type { MsgSnap } from '#etcd/raft/message.ts';
 import { propose } from '#etcd/raft/proposal.ts';
@@ -15,7 +15,7 @@ import { becomeFollower } from '#etcd/raft/roles.ts';
 import type { Snapshot } from '#etcd/raft/state.ts';
 
 /** Installs a leader's snapshot, or says how far the log is without it. */
-export function handleSnapshot(core: Core, message: MsgSnap): void {
+export function handleSnapshot(core: RaftState, message: MsgSnap): void {
   const { snapshot } = message;
   const isRestored = restore(core, snapshot);
   const type = isRestored ? 'snapshot-restored' : 'snapshot-ignored';
@@ -23,7 +23,7 @@ export function handleSnapshot(core: Core, message: MsgSnap): void {
   acknowledge(core, message.from, isRestored ? core.log.lastIndex() : core.log.committed);
 }
 
-function restore(core: Core, snapshot: Snapshot): boolean {
+function restore(core: RaftState, snapshot: Snapshot): boolean {
   const { log } = core;
   const { index, term: snapshotTerm, confState } = snapshot;
   if (index <= log.committed) return false;
@@ -56,7 +56,7 @@ function restore(core: Core, snapshot: Snapshot): boolean {
 }
 
 /** The application has applied everything up to `index`; `size` bytes of it were handed out. */
-export function appliedTo(core: Core, index: LogIndex, size: number): void {
+export function appliedTo(core: RaftState, index: LogIndex, size: number): void {
   const { log, role } = core;
   const applied = index > log.applied ? index : log.applied;
   log.appliedTo(applied, size);
@@ -69,7 +69,7 @@ export function appliedTo(core: Core, index: LogIndex, size: number): void {
 }
 
 /** A snapshot is durable and applied. */
-export function appliedSnapshot(core: Core, snapshot: Snapshot): void {
+export function appliedSnapshot(core: RaftState, snapshot: Snapshot): void {
   core.log.unstable.stableSnapshotTo(snapshot.index);
   appliedTo(core, snapshot.index, 0);
 }

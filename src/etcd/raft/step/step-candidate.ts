@@ -1,7 +1,7 @@
 /** A candidate's and a pre-candidate's messages (paper §5.2). */
 
 import { NO_NODE } from '#base/brand.ts';
-import type { CandidateRole, Core } from '#etcd/raft/core.ts';
+import type { CandidateRole, RaftState } from '#etcd/raft/core.ts';
 import { campaign, countVote } from '#etcd/raft/elections/election.ts';
 import { dropped, type StepResult } from '#etcd/raft/error.ts';
 import type { Message, MsgVoteResp } from '#etcd/raft/message.ts';
@@ -10,7 +10,7 @@ import { becomeFollower, becomeLeader } from '#etcd/raft/roles.ts';
 import { handleFromLeader } from '#etcd/raft/step/step-follower.ts';
 
 /** Handles one message of this term. */
-export function stepCandidate(core: Core, role: CandidateRole, message: Message): StepResult {
+export function stepCandidate(core: RaftState, role: CandidateRole, message: Message): StepResult {
   switch (message.type) {
     case 'MsgProp':
       core.emit({ type: 'proposal-dropped-without-leader', term: core.term });
@@ -34,7 +34,7 @@ export function stepCandidate(core: Core, role: CandidateRole, message: Message)
   }
 }
 
-function handleVoteResponse(core: Core, role: CandidateRole, message: MsgVoteResp): void {
+function handleVoteResponse(core: RaftState, role: CandidateRole, message: MsgVoteResp): void {
   const isMine = message.type === (role.type === 'pre-candidate' ? 'MsgPreVoteResp' : 'MsgVoteResp');
   if (!isMine) return; // an answer to the other kind of campaign
   const result = countVote(core, role, message);

@@ -1,7 +1,7 @@
 /** A follower's messages. */
 
 import { NO_NODE, term as termOf } from '#base/brand.ts';
-import type { Core } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/core.ts';
 import { startElection } from '#etcd/raft/elections/election.ts';
 import { dropped, type StepResult } from '#etcd/raft/error.ts';
 import { handleAppend, handleHeartbeat } from '#etcd/raft/replication/follow.ts';
@@ -10,7 +10,7 @@ import { send } from '#etcd/raft/send.ts';
 import { handleSnapshot } from '#etcd/raft/step/snapshot.ts';
 
 /** Handles one message of this term. */
-export function stepFollower(core: Core, message: Message): StepResult {
+export function stepFollower(core: RaftState, message: Message): StepResult {
   switch (message.type) {
     case 'MsgProp':
       return forwardProposal(core, message);
@@ -44,7 +44,7 @@ export function stepFollower(core: Core, message: Message): StepResult {
   }
 }
 
-function forwardProposal(core: Core, message: MsgProp): StepResult {
+function forwardProposal(core: RaftState, message: MsgProp): StepResult {
   if (core.lead === NO_NODE) {
     core.emit({ type: 'proposal-dropped-without-leader', term: core.term });
     return dropped('no-leader');
@@ -57,7 +57,7 @@ function forwardProposal(core: Core, message: MsgProp): StepResult {
   return undefined;
 }
 
-function hearLeader(core: Core, message: MsgApp | MsgHeartbeat | MsgSnap): void {
+function hearLeader(core: RaftState, message: MsgApp | MsgHeartbeat | MsgSnap): void {
   core.electionElapsed = 0;
   if (core.lead !== message.from) {
     core.lead = message.from;
@@ -67,13 +67,13 @@ function hearLeader(core: Core, message: MsgApp | MsgHeartbeat | MsgSnap): void 
 }
 
 /** What a leader sends, without the change of whom to follow. */
-export function handleFromLeader(core: Core, message: MsgApp | MsgHeartbeat | MsgSnap): void {
+export function handleFromLeader(core: RaftState, message: MsgApp | MsgHeartbeat | MsgSnap): void {
   if (message.type === 'MsgApp') handleAppend(core, message);
   else if (message.type === 'MsgHeartbeat') handleHeartbeat(core, message);
   else handleSnapshot(core, message);
 }
 
-function forgetLeader(core: Core): void {
+function forgetLeader(core: RaftState): void {
   if (core.settings.readOnly === 'lease-based') {
     // A lease would be broken: the leader counts on nobody voting before its election timeout.
     core.emit({ type: 'forget-leader-ignored' });

@@ -2,7 +2,7 @@
 
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 import { compareIds } from '#etcd/raft/membership/configuration.ts';
-import type { Core, LeaderRole, Votes } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole, Votes } from '#etcd/raft/core.ts';
 import type { StepResult } from '#etcd/raft/error.ts';
 import { handleAppendResponse, handleHeartbeatResponse, handleSnapshotStatus, handleUnreachable } from '#etcd/raft/step/leader-answers.ts';
 import type { Message } from '#etcd/raft/message.ts';
@@ -14,7 +14,7 @@ import { becomeFollower } from '#etcd/raft/roles.ts';
 import { handleTransferLeader } from '#etcd/raft/elections/transfer.ts';
 
 /** Handles one message of this term. */
-export function stepLeader(core: Core, role: LeaderRole, message: Message): StepResult {
+export function stepLeader(core: RaftState, role: LeaderRole, message: Message): StepResult {
   switch (message.type) {
     case 'MsgBeat':
       broadcastHeartbeat(core, role);
@@ -45,7 +45,7 @@ export function stepLeader(core: Core, role: LeaderRole, message: Message): Step
 
 /** Messages about one peer. */
 function stepPeer(
-  core: Core,
+  core: RaftState,
   role: LeaderRole,
   message: Extract<
     Message,
@@ -72,7 +72,7 @@ function stepPeer(
 }
 
 /** Steps down if no quorum was heard from since the last check (dissertation §6.2). */
-export function checkQuorum(core: Core, role: LeaderRole): void {
+export function checkQuorum(core: RaftState, role: LeaderRole): void {
   const heard: Votes = new Map();
   const active: NodeId[] = [];
   for (const [id, progress] of role.progress) {

@@ -1,7 +1,7 @@
 /** The entry of every message: terms first (paper §5.1), then what all roles do alike, then the role's own rules. */
 
 import { logIndex, NO_NODE, term as termOf } from '#base/brand.ts';
-import type { Core } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/core.ts';
 import { startElection } from '#etcd/raft/elections/election.ts';
 import { entriesSize, payloadsSize } from '#etcd/raft/log/entry.ts';
 import type { StepResult } from '#etcd/raft/error.ts';
@@ -15,7 +15,7 @@ import { stepLeader } from '#etcd/raft/step/step-leader.ts';
 import { handleVote, ignoresInLease, rejectOldPreVote } from '#etcd/raft/elections/vote.ts';
 
 /** Handles one message. */
-export function step(core: Core, message: Message): StepResult {
+export function step(core: RaftState, message: Message): StepResult {
   // Local messages and those that are not bound to a term have none.
   if (message.term > core.term) {
     if (!enterHigherTerm(core, message)) return undefined;
@@ -43,14 +43,14 @@ export function step(core: Core, message: Message): StepResult {
   }
 }
 
-function stepRole(core: Core, message: Message): StepResult {
+function stepRole(core: RaftState, message: Message): StepResult {
   const { role } = core;
   if (role.type === 'leader') return stepLeader(core, role, message);
   return role.type === 'follower' ? stepFollower(core, message) : stepCandidate(core, role, message);
 }
 
 /** Follows a higher term. Returns false if the message is to be ignored. */
-function enterHigherTerm(core: Core, message: Message): boolean {
+function enterHigherTerm(core: RaftState, message: Message): boolean {
   const { type, from, term } = message;
   if (type === 'MsgVote' || type === 'MsgPreVote') {
     if (ignoresInLease(core, message)) return false;
@@ -69,7 +69,7 @@ function enterHigherTerm(core: Core, message: Message): boolean {
 }
 
 /** A message of a term that has passed: mostly ignored, but some senders must learn that their term has passed. */
-function answerLowerTerm(core: Core, message: Message): void {
+function answerLowerTerm(core: RaftState, message: Message): void {
   const { type, from, term } = message;
   const { checkQuorum, preVote } = core.settings;
   if ((checkQuorum || preVote) && (type === 'MsgHeartbeat' || type === 'MsgApp')) {
@@ -100,7 +100,7 @@ function answerLowerTerm(core: Core, message: Message): void {
 /**
  * Entries were applied: they no longer count as outstanding, neither for the page limit nor for the uncommitted one.
  */
-function handleApplied(core: Core, message: MsgStorageApplyResp): void {
+function handleApplied(core: RaftState, message: MsgStorageApplyResp): void {
   const last = message.entries.at(-1);
   if (last === undefined) return;
   const before = core.role;

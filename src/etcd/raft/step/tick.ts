@@ -1,19 +1,19 @@
 /** One tick of the logical clock (paper §5.2: election timeouts and heartbeats). */
 
 import { NO_NODE } from '#base/brand.ts';
-import type { Core, LeaderRole } from '#etcd/raft/core.ts';
+import type { RaftState, LeaderRole } from '#etcd/raft/core.ts';
 import { startElection, unpromotableReason } from '#etcd/raft/elections/election.ts';
 import { broadcastHeartbeat } from '#etcd/raft/replication/replicate.ts';
 import { checkQuorum } from '#etcd/raft/step/step-leader.ts';
 
 /** Lets one tick pass. */
-export function tick(core: Core): void {
+export function tick(core: RaftState): void {
   const { role } = core;
   if (role.type === 'leader') tickLeader(core, role);
   else tickElection(core);
 }
 
-function tickElection(core: Core): void {
+function tickElection(core: RaftState): void {
   core.electionElapsed += 1;
   if (core.electionElapsed < core.randomizedElectionTimeout || unpromotableReason(core) !== undefined) return;
   const ticks = core.electionElapsed;
@@ -21,7 +21,7 @@ function tickElection(core: Core): void {
   startElection(core, 'timeout', ticks);
 }
 
-function tickLeader(core: Core, role: LeaderRole): void {
+function tickLeader(core: RaftState, role: LeaderRole): void {
   role.heartbeatElapsed += 1;
   core.electionElapsed += 1;
   if (core.electionElapsed >= core.settings.electionTicks) {

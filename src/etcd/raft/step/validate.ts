@@ -5,14 +5,14 @@
 
 import { DecodeError } from '#base/codec.ts';
 import { decodeConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
-import type { Core } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/core.ts';
 import { malformed, type StepResult } from '#etcd/raft/error.ts';
 import { MESSAGE_TYPES, type Message, type MessageType, type MsgApp, type MsgProp, type MsgSnap } from '#etcd/raft/message.ts';
 
 const KNOWN_TYPES: ReadonlySet<string> = new Set(MESSAGE_TYPES);
 
 /** Checks a message from another node against itself and against what this node knows for certain. */
-export function checkMessage(core: Core, message: Message): StepResult {
+export function checkMessage(core: RaftState, message: Message): StepResult {
   if (!KNOWN_TYPES.has(message.type)) return { type: 'unknown-message', message: String(message.type) };
   if (message.term === 0 && isBoundToTerm(core, message.type)) return malformed(message.type, 'term', 1, 0);
   switch (message.type) {
@@ -40,7 +40,7 @@ export function checkMessage(core: Core, message: Message): StepResult {
  * node that never saw an election may refuse a pre-vote with its term of 0, and send its first snapshot to another such
  * node.
  */
-function isBoundToTerm(core: Core, type: MessageType): boolean {
+function isBoundToTerm(core: RaftState, type: MessageType): boolean {
   switch (type) {
     case 'MsgApp':
     case 'MsgAppResp':

@@ -10,7 +10,7 @@ import { parseChanges } from '#etcd/raft/membership/conf-change-entry.ts';
 import type { BrokenRules } from '#etcd/raft/core.ts';
 import {
   entriesOf,
-  Lone,
+  TestNode,
   msgApp,
   msgAppResp,
   msgHeartbeat,
@@ -25,7 +25,7 @@ import { id } from '#etcd/raft/testing/network.ts';
 function both<T>(rule: keyof BrokenRules, run: (broken: BrokenRules) => T): { readonly kept: T; readonly broken: T } {
   return { kept: run({}), broken: run({ [rule]: true }) };
 }
-const leaderOf = (broken: BrokenRules, start: NodeStart = {}): Lone => new Lone({ ...start, config: { broken } }).lead();
+const leaderOf = (broken: BrokenRules, start: NodeStart = {}): TestNode => new TestNode({ ...start, config: { broken } }).lead();
 const voters = [1, 2, 3, 4, 5];
 const joint = { version: 2, transition: 'joint-explicit', context: utf8('') } as const;
 
@@ -73,7 +73,7 @@ describe('commits', () => {
 
 describe('votes', () => {
   const votes = (start: NodeStart, from: number, logTerm: number): boolean => {
-    const lone = new Lone(start);
+    const lone = new TestNode(start);
     return sentTo(lone.step(msgVote('MsgVote', { from, term: 2 }, logTerm, 1)), from, 'MsgVoteResp')[0]?.reject === false;
   };
   it.each<readonly [keyof BrokenRules, NodeStart, number]>([
@@ -88,7 +88,7 @@ describe('votes', () => {
 describe('logs', () => {
   it('skipLogMatching: an entry after one of another term', () => {
     const found = both('skipLogMatching', (broken) => {
-      const lone = new Lone({ log: [1, 1], term: 3, config: { broken } });
+      const lone = new TestNode({ log: [1, 1], term: 3, config: { broken } });
       lone.step(msgApp({ from: 2, term: 3 }, 2, 2, entriesOf(3, [3])), msgApp({ from: 2, term: 3 }, 2, 9, entriesOf(10, [3])));
       return lone.logTerms;
     });
@@ -97,7 +97,7 @@ describe('logs', () => {
 
   it('keepConflicting: own entries stay where the leader’s differ, and are acknowledged', () => {
     const found = both('keepConflicting', (broken) => {
-      const lone = new Lone({ log: [1, 1, 1], term: 3, config: { broken } });
+      const lone = new TestNode({ log: [1, 1, 1], term: 3, config: { broken } });
       const [answer] = sentTo(lone.step(msgApp({ from: 2, term: 3 }, 1, 1, entriesOf(2, [2, 2]))), 2, 'MsgAppResp');
       return [lone.logTerms, answer?.index, answer?.reject];
     });

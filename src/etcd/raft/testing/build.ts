@@ -120,11 +120,11 @@ export interface NodeStart {
   readonly seed?: number;
 }
 
-/** Readys of one {@link Lone.flush} before it is taken for endless. */
+/** Readys of one {@link TestNode.flush} before it is taken for endless. */
 const READYS_MAX = 1000;
 
 /** A node alone, with its outgoing messages in hand. */
-export class Lone {
+export class TestNode {
   readonly storage = new MemoryStorage();
   readonly node: RawNode;
   readonly events: RaftEvent[] = [];

@@ -4,7 +4,7 @@
  * a few at a time. What is found is shortened to the steps that it takes.
  */
 
-import { AssertionError, present } from '#base/assert.ts';
+import { AssertionError, assertDefined } from '#base/assert.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import { createPrng } from '#base/prng.ts';
 import { parseChanges } from '#etcd/raft/membership/conf-change-entry.ts';
@@ -26,7 +26,7 @@ const STEPS = 40;
 /** Voters 1, 2 and 3, led by 1; 4 and 5 are empty and know of them. */
 export function stepsOf(seed: number): readonly JointStep[] {
   const prng = createPrng(seed, 'joint');
-  const node = (): number => present(NODES[prng.nextBelow(NODES.length)], 'a node');
+  const node = (): number => assertDefined(NODES[prng.nextBelow(NODES.length)], 'a node');
   // One stays or comes: a configuration without voters is refused.
   const changes = (): string => {
     const stays = node();

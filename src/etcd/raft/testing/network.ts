@@ -3,7 +3,7 @@
  * After every step the invariants of {@link checkInvariants} can be looked at.
  */
 
-import { assert, present } from '#base/assert.ts';
+import { assert, assertDefined } from '#base/assert.ts';
 import { logIndex, nodeId, term, type NodeId } from '#base/brand.ts';
 import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
 import { createPrng } from '#base/prng.ts';
@@ -122,7 +122,7 @@ export class Network {
   }
 
   peer(n: number): Peer {
-    return present(this.peers.get(id(n)), () => `node ${n}`);
+    return assertDefined(this.peers.get(id(n)), () => `node ${n}`);
   }
 
   node(n: number): RawNode {

@@ -8,7 +8,7 @@ import type { RoleType } from '#etcd/raft/state.ts';
 import {
   entriesOf,
   entry,
-  Lone,
+  TestNode,
   msgApp,
   msgAppResp,
   msgHeartbeat,
@@ -23,8 +23,14 @@ import {
 import { id, Network } from '#etcd/raft/testing/network.ts';
 
 /** A node in a role, at term 2 (a candidate and leader at 3), with two entries of term 1 and 2. */
-function inRole(role: RoleType, start: NodeStart = {}): Lone {
-  const lone = new Lone({ log: [1, 2], commit: 1, applied: 1, ...start, config: { preVote: role === 'pre-candidate', ...start.config } });
+function inRole(role: RoleType, start: NodeStart = {}): TestNode {
+  const lone = new TestNode({
+    log: [1, 2],
+    commit: 1,
+    applied: 1,
+    ...start,
+    config: { preVote: role === 'pre-candidate', ...start.config },
+  });
   if (role === 'leader') lone.lead();
   else if (role !== 'follower') {
     lone.node.campaign();
@@ -68,7 +74,7 @@ describe('§5.1 terms', () => {
 
 describe('§5.2 leader election', () => {
   it('servers start up as followers', () => {
-    expect(new Lone().status.role).toBe('follower');
+    expect(new TestNode().status.role).toBe('follower');
   });
 
   it('a leader sends periodic heartbeats to all followers', () => {
@@ -123,7 +129,7 @@ describe('§5.2 leader election', () => {
     [5, [true], 'candidate'],
   ] as const)('of %i voters, with own vote and answers %o: %s (majority rule)', (n, answers, role) => {
     const voters = Array.from({ length: n }, (_, i) => i + 1);
-    const lone = new Lone({ voters });
+    const lone = new TestNode({ voters });
     lone.node.campaign();
     lone.flush();
     for (const [i, granted] of answers.entries()) lone.step(msgVoteResp('MsgVoteResp', { from: i + 2, term: 1 }, !granted));
@@ -131,7 +137,7 @@ describe('§5.2 leader election', () => {
   });
 
   it('each voter is counted once: the first answer holds', () => {
-    const lone = new Lone({ voters: [1, 2, 3, 4, 5] });
+    const lone = new TestNode({ voters: [1, 2, 3, 4, 5] });
     lone.node.campaign();
     lone.flush();
     lone.step(msgVoteResp('MsgVoteResp', { from: 2, term: 1 }), msgVoteResp('MsgVoteResp', { from: 2, term: 1 }));
@@ -141,7 +147,7 @@ describe('§5.2 leader election', () => {
   });
 
   it('each server votes for at most one candidate in a term, first come first served', () => {
-    const lone = new Lone();
+    const lone = new TestNode();
     expect(lone.step(msgVote('MsgVote', { from: 2, term: 1 }, 0, 0))).toEqual([msgVoteResp('MsgVoteResp', { from: 1, to: 2, term: 1 })]);
     expect(lone.step(msgVote('MsgVote', { from: 3, term: 1 }, 0, 0))).toEqual([
       msgVoteResp('MsgVoteResp', { from: 1, to: 3, term: 1 }, true),
@@ -152,7 +158,7 @@ describe('§5.2 leader election', () => {
   });
 
   it('its vote survives a restart', () => {
-    const lone = new Lone({ term: 4, vote: 2 });
+    const lone = new TestNode({ term: 4, vote: 2 });
     expect(lone.step(msgVote('MsgVote', { from: 3, term: 4 }, 0, 0))).toEqual([
       msgVoteResp('MsgVoteResp', { from: 1, to: 3, term: 4 }, true),
     ]);
@@ -179,7 +185,7 @@ describe('§5.2 leader election', () => {
 
   it('election timeouts are chosen randomly from a fixed interval, each value of it', () => {
     const drawn = new Set<number>();
-    for (let seed = 1; seed <= 300; seed++) drawn.add(new Lone({ seed }).status.randomizedElectionTimeout);
+    for (let seed = 1; seed <= 300; seed++) drawn.add(new TestNode({ seed }).status.randomizedElectionTimeout);
     expect([...drawn].sort((a, b) => a - b)).toEqual([10, 11, 12, 13, 14, 15, 16, 17, 18, 19]);
   });
 
@@ -225,7 +231,7 @@ describe('§5.2 leader election', () => {
     let conflicts = 0;
     for (let seed = 1; seed <= 200; seed++) {
       const timeouts = [1, 2, 3, 4, 5].map(
-        (n) => new Lone({ self: n, voters: [1, 2, 3, 4, 5], seed: seed * 10 + n }).status.randomizedElectionTimeout,
+        (n) => new TestNode({ self: n, voters: [1, 2, 3, 4, 5], seed: seed * 10 + n }).status.randomizedElectionTimeout,
       );
       const first = Math.min(...timeouts);
       if (timeouts.filter((ticks) => ticks === first).length > 1) conflicts += 1;
@@ -264,13 +270,13 @@ describe('§5.3 log replication', () => {
     [5, [2, 3], true],
     [5, [2, 3, 4, 5], true],
   ] as const)('of %i voters acknowledged by %o besides the leader: committed %s', (n, acks, isCommitted) => {
-    const lone = new Lone({ voters: Array.from({ length: n }, (_, i) => i + 1) }).lead();
+    const lone = new TestNode({ voters: Array.from({ length: n }, (_, i) => i + 1) }).lead();
     for (const from of acks) lone.step(msgAppResp({ from, term: 1 }, 1));
     expect(lone.status.commit).toBe(isCommitted ? 1 : 0);
   });
 
   it.each([[[] as number[]], [[2]], [[1, 2]], [[1]]])('committing an entry commits all preceding ones, of earlier terms too: %o', (log) => {
-    const lone = new Lone({ log, term: 2 }).lead();
+    const lone = new TestNode({ log, term: 2 }).lead();
     lone.node.propose(utf8('x'));
     lone.flush();
     lone.step(msgAppResp({ from: 2, term: 3 }, log.length + 2));
@@ -279,7 +285,7 @@ describe('§5.3 log replication', () => {
   });
 
   it('followers learn of the commit index from later messages, and apply in log order', () => {
-    const lone = new Lone();
+    const lone = new TestNode();
     lone.step(msgApp({ from: 2, term: 1 }, 0, 0, entriesOf(1, [1, 1, 1]), 1));
     expect(lone.status.commit).toBe(1);
     lone.step(msgHeartbeat({ from: 2, term: 1 }, 2));
@@ -305,7 +311,7 @@ describe('§5.3 log replication', () => {
     [3, 3, false],
     [9, 9, false],
   ])('a follower refuses entries unless it has the previous one: term %i index %i', (logTerm, index, isAccepted) => {
-    const lone = new Lone({ log: [1, 2] });
+    const lone = new TestNode({ log: [1, 2] });
     const [answer] = sentTo(lone.step(msgApp({ from: 2, term: 9 }, logTerm, index)), 2, 'MsgAppResp');
     expect(answer).toMatchObject(isAccepted ? { reject: false, index } : { reject: true, index });
     if (!isAccepted) expect(lone.eventsOf('append-rejected')).toHaveLength(1);
@@ -318,7 +324,7 @@ describe('§5.3 log replication', () => {
     [0, 0, [3], [3]],
     [1, 1, [2], [1, 2]],
   ])('a follower’s conflicting entries are overwritten, others stay: previous %i/%i, entries %o', (logTerm, index, terms, expected) => {
-    const lone = new Lone({ log: [1, 2], term: 4 });
+    const lone = new TestNode({ log: [1, 2], term: 4 });
     lone.step(msgApp({ from: 2, term: 4 }, logTerm, index, entriesOf(index + 1, terms)));
     expect(lone.logTerms).toEqual(expected);
   });
@@ -335,7 +341,7 @@ describe('§5.3 log replication', () => {
     ];
     for (const log of followers) {
       const net = new Network([]);
-      const nodes = [leaderLog, log, [] as number[]].map((terms, i) => new Lone({ self: i + 1, log: terms, term: 7, commit: 0 }));
+      const nodes = [leaderLog, log, [] as number[]].map((terms, i) => new TestNode({ self: i + 1, log: terms, term: 7, commit: 0 }));
       net.filter = () => true;
       const [leader, follower, voter] = nodes;
       if (leader === undefined || follower === undefined || voter === undefined) throw new Error('three nodes');
@@ -366,7 +372,7 @@ describe('§5.4.1 election restriction', () => {
     [[2], 1, 2, false],
     [[2, 1 + 1], 1, 9, false],
   ])('a voter with log %o gives a candidate with last entry %i/%i its vote: %s', (log, logTerm, index, isGranted) => {
-    const lone = new Lone({ log, term: 3 });
+    const lone = new TestNode({ log, term: 3 });
     const [answer] = sentTo(lone.step(msgVote('MsgVote', { from: 2, term: 4 }, logTerm, index)), 2, 'MsgVoteResp');
     expect(answer?.reject).toBe(!isGranted);
     if (!isGranted) expect(lone.eventsOf('vote-rejected')[0]?.reason).toBe('log-not-up-to-date');
@@ -374,7 +380,7 @@ describe('§5.4.1 election restriction', () => {
 
   it('the request carries the candidate’s last entry', () => {
     for (const log of [[1], [1, 2], [1, 2, 2]]) {
-      const lone = new Lone({ log });
+      const lone = new TestNode({ log });
       lone.node.campaign();
       expect(sentTo(lone.flush(), 2, 'MsgVote')).toEqual([
         msgVote('MsgVote', { from: 1, to: 2, term: (log.at(-1) ?? 0) + 1 }, log.at(-1) ?? 0, log.length),
@@ -389,7 +395,7 @@ describe('§5.4.2 committing entries from previous terms', () => {
     [2, 0],
     [3, 3],
   ])('an acknowledgement of index %i, of terms 1, 2 and the leader’s 3, commits up to %i', (index, commit) => {
-    const lone = new Lone({ log: [1, 2], term: 2 }).lead();
+    const lone = new TestNode({ log: [1, 2], term: 2 }).lead();
     lone.step(msgAppResp({ from: 3, term: 3 }, 1));
     const sent = lone.step(msgAppResp({ from: 2, term: 3 }, index));
     expect(lone.status.commit).toBe(commit);
@@ -398,20 +404,20 @@ describe('§5.4.2 committing entries from previous terms', () => {
   });
 
   it('unless that rule is broken on purpose', () => {
-    const lone = new Lone({ log: [1, 2], term: 2, config: { broken: { commitOlderTermByCounting: true } } }).lead();
+    const lone = new TestNode({ log: [1, 2], term: 2, config: { broken: { commitOlderTermByCounting: true } } }).lead();
     lone.step(msgAppResp({ from: 2, term: 3 }, 2));
     expect(lone.status.commit).toBe(2);
   });
 
   it('figure 8: an entry of an earlier term on a majority can still be overwritten, so it was not committed', () => {
     const five = [1, 2, 3, 4, 5];
-    const s1 = new Lone({ self: 1, voters: five, log: [1, 2], term: 3 }).lead();
+    const s1 = new TestNode({ self: 1, voters: five, log: [1, 2], term: 3 }).lead();
     expect(s1.status).toMatchObject({ role: 'leader', term: 4 });
     s1.step(msgAppResp({ from: 2, term: 4 }, 2), msgAppResp({ from: 3, term: 4 }, 2));
     expect(s1.status.commit).toBe(0);
     // S5, with an entry of term 3 at the same place, wins the votes of those who have it not committed, and overwrites
     // it.
-    const s2 = new Lone({ self: 2, voters: five, log: [1, 2], term: 4 });
+    const s2 = new TestNode({ self: 2, voters: five, log: [1, 2], term: 4 });
     const [vote] = sentTo(s2.step(msgVote('MsgVote', { from: 5, to: 2, term: 5 }, 3, 2)), 5, 'MsgVoteResp');
     expect(vote?.reject).toBe(false);
     s2.step(msgApp({ from: 5, to: 2, term: 5 }, 1, 1, entriesOf(2, [3])));

@@ -11,7 +11,7 @@ import type {
   PutResponse,
   TxnResponse,
 } from '#etcd/api/gen/rpc.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { EventId } from '#base/brand.ts';
 import type { ApiError } from '#etcd/api/errors.ts';
@@ -24,7 +24,7 @@ export const applied = <T>(response: T): Applied<T> => ({ ok: true, response });
 export const refused = (error: ApiError): Applied<never> => ({ ok: false, error });
 
 /** How an entry's call is answered, where it waits. */
-export type SendAnswer = (m: Parts, call: CallId, cause: EventId) => void;
+export type SendAnswer = (server: ServerState, call: CallId, cause: EventId) => void;
 
 export type RequestResponse =
   | { readonly type: 'put'; readonly value: PutResponse }

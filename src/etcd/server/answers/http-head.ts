@@ -4,7 +4,7 @@ import type { EventId } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
 import { civilDate } from '#base/calendar.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { wallMillis } from '#etcd/server/contract/time-of-day.ts';
 
 export type Header = readonly [name: string, value: string];
@@ -51,11 +51,11 @@ export interface Framing {
 }
 
 /** Sends the head of an answer. @param length of the body; undefined: chunks */
-export function sendHead(m: Parts, id: CallId, framing: Framing, length: number | undefined, event: EventId): void {
+export function sendHead(server: ServerState, id: CallId, framing: Framing, length: number | undefined, event: EventId): void {
   const { status, headers = [], detected, isPeer = false, tellsLength = false } = framing;
-  const now = wallMillis(m);
+  const now = wallMillis(server);
   const said: readonly Header[] = tellsLength ? [...headers, ['Content-Length', `${length ?? 0}`]] : headers;
-  m.out.reply(
+  server.out.reply(
     {
       type: 'http-head',
       id,
@@ -76,19 +76,19 @@ export function sendHead(m: Parts, id: CallId, framing: Framing, length: number 
 }
 
 /** Sends a whole answer. */
-export function sendWhole(m: Parts, id: CallId, framing: Framing, body: string | Bytes, event: EventId): void {
+export function sendWhole(server: ServerState, id: CallId, framing: Framing, body: string | Bytes, event: EventId): void {
   const bytes = typeof body === 'string' ? utf8(body) : body;
   const isChunked = framing.tellsLength !== true && (framing.chunked === true || bytes.length > BUFFER_BYTES);
-  sendHead(m, id, framing, isChunked ? undefined : bytes.length, event);
-  m.out.reply({ type: 'http-body', id, body: framing.isHead === true ? EMPTY_BYTES : bytes, last: true }, event);
+  sendHead(server, id, framing, isChunked ? undefined : bytes.length, event);
+  server.out.reply({ type: 'http-body', id, body: framing.isHead === true ? EMPTY_BYTES : bytes, last: true }, event);
 }
 
 /** A plain error as Go's http.Error writes it. @param extra headers that sort before Content-Type */
-export function sendPlainError(m: Parts, id: CallId, framing: Framing, text: string, event: EventId): void {
+export function sendPlainError(server: ServerState, id: CallId, framing: Framing, text: string, event: EventId): void {
   const headers: readonly Header[] = [
     ...(framing.headers ?? []),
     ['Content-Type', 'text/plain; charset=utf-8'],
     ['X-Content-Type-Options', 'nosniff'],
   ];
-  sendWhole(m, id, { ...framing, headers }, `${text}\n`, event);
+  sendWhole(server, id, { ...framing, headers }, `${text}\n`, event);
 }

@@ -3,11 +3,11 @@
 import type { EventId } from '#base/brand.ts';
 import type { InboxItem } from '#etcd/server/contract/step.ts';
 import { sendPlainError, type Framing, type Header } from '#etcd/server/answers/http-head.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 
 export type HttpItem = Extract<InboxItem, { type: 'http' }>;
 
-export interface Ask {
+export interface ParsedHttpRequest {
   readonly item: HttpItem;
   readonly event: EventId;
   /** Without escapes. */
@@ -21,7 +21,7 @@ export interface Ask {
 export const headerOf = ({ headers }: Pick<HttpItem, 'headers'>, name: string): string =>
   headers.find(([key]) => key.toLowerCase() === name)?.[1] ?? '';
 
-export const framingOf = ({ item, isPeer }: Ask, status: number, headers: readonly Header[] = []): Framing => ({
+export const framingOf = ({ item, isPeer }: ParsedHttpRequest, status: number, headers: readonly Header[] = []): Framing => ({
   status,
   headers,
   isPeer,
@@ -29,8 +29,8 @@ export const framingOf = ({ item, isPeer }: Ask, status: number, headers: readon
 });
 
 /** Refuses another method than those that a handler allows. */
-export function isRefused(m: Parts, ask: Ask, ...allowed: readonly string[]): boolean {
+export function isRefused(server: ServerState, ask: ParsedHttpRequest, ...allowed: readonly string[]): boolean {
   if (allowed.includes(ask.item.method)) return false;
-  sendPlainError(m, ask.item.id, framingOf(ask, 405, [['Allow', allowed.join(',')]]), 'Method Not Allowed', ask.event);
+  sendPlainError(server, ask.item.id, framingOf(ask, 405, [['Allow', allowed.join(',')]]), 'Method Not Allowed', ask.event);
   return true;
 }

@@ -10,7 +10,7 @@ import { sendPlainError, sendWhole, type Header } from '#etcd/server/answers/htt
 import { clusterHeader, JSON_TYPE } from '#etcd/server/answers/v2.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 
 /** At `/leases/internal`, question and answer are the first field of a message of their own: its tag. */
 export const WRAPPED = 0x0a;
@@ -18,13 +18,13 @@ export const WRAPPED = 0x0a;
 const PROTOBUF_TYPE: Header = ['Content-Type', 'application/protobuf'];
 
 /** The members, as one tells them to another. */
-export function sendMembers(m: Parts, call: CallId, all: readonly Member[], event: EventId): void {
+export function sendMembers(server: ServerState, call: CallId, all: readonly Member[], event: EventId): void {
   const members = all.map(({ ID: id, peerURLs: peerUrls, name, clientURLs: clientUrls, isLearner }) => {
     const urls = clientUrls.length === 0 ? '' : `,"clientURLs":${JSON.stringify(clientUrls)}`;
     const learner = isLearner ? ',"isLearner":true' : '';
     return `{"id":${id},"peerURLs":${JSON.stringify(peerUrls)}${learner}${name === '' ? '' : `,"name":${JSON.stringify(name)}`}${urls}}`;
   });
-  sendWhole(m, call, { status: 200, headers: [JSON_TYPE, clusterHeader(m)], isPeer: true }, `[${members.join(',')}]\n`, event);
+  sendWhole(server, call, { status: 200, headers: [JSON_TYPE, clusterHeader(server)], isPeer: true }, `[${members.join(',')}]\n`, event);
 }
 
 /** @returns undefined if there is no such lease */
@@ -39,11 +39,11 @@ function leaseBody(method: string, response: object): Bytes | undefined {
 }
 
 /** @param response of the gRPC call that does the same */
-export function answerPeerCall(m: Parts, { id, method }: OpenCall, response: object, event: EventId): void {
-  if (method === ClusterService.MemberPromote.path) return sendMembers(m, id, MemberPromoteResponse.create(response).members, event);
+export function answerPeerCall(server: ServerState, { id, method }: OpenCall, response: object, event: EventId): void {
+  if (method === ClusterService.MemberPromote.path) return sendMembers(server, id, MemberPromoteResponse.create(response).members, event);
   const body = leaseBody(method, response);
-  if (body === undefined) sendPlainError(m, id, { status: 404, isPeer: true }, 'lease not found', event);
-  else sendWhole(m, id, { status: 200, headers: [PROTOBUF_TYPE], isPeer: true }, body, event);
+  if (body === undefined) sendPlainError(server, id, { status: 404, isPeer: true }, 'lease not found', event);
+  else sendWhole(server, id, { status: 200, headers: [PROTOBUF_TYPE], isPeer: true }, body, event);
 }
 
 /** Refusals of a promotion that have a status of their own. */
@@ -54,10 +54,22 @@ const REFUSALS: ReadonlyMap<string, readonly [status: number, text: string]> = n
 ]);
 
 /** Nothing more is sent for a call that was answered. */
-export function endPeerCall(m: Parts, { id, method }: OpenCall, error: Pick<ApiError, 'code' | 'message'>, event: EventId): void {
+export function endPeerCall(
+  server: ServerState,
+  { id, method }: OpenCall,
+  error: Pick<ApiError, 'code' | 'message'>,
+  event: EventId,
+): void {
   if (error.code === Code.OK) return;
-  if (method !== ClusterService.MemberPromote.path) return sendPlainError(m, id, { status: 400, isPeer: true }, error.message, event);
+  if (method !== ClusterService.MemberPromote.path) return sendPlainError(server, id, { status: 400, isPeer: true }, error.message, event);
   const [status = 500, text] = REFUSALS.get(error.message) ?? [];
-  if (text !== undefined) sendPlainError(m, id, { status, headers: [clusterHeader(m)], isPeer: true }, text, event);
-  else sendWhole(m, id, { status, headers: [JSON_TYPE, clusterHeader(m)], isPeer: true }, '{"message":"Internal Server Error"}', event);
+  if (text !== undefined) sendPlainError(server, id, { status, headers: [clusterHeader(server)], isPeer: true }, text, event);
+  else
+    sendWhole(
+      server,
+      id,
+      { status, headers: [JSON_TYPE, clusterHeader(server)], isPeer: true },
+      '{"message":"Internal Server Error"}',
+      event,
+    );
 }

@@ -4,15 +4,15 @@ import type { ApiError } from '#etcd/api/errors.ts';
 import type { EventId } from '#base/brand.ts';
 import { v2Error, V2Code } from '#etcd/v2store/error.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { sendKeyError, sendMessage } from '#etcd/server/answers/v2.ts';
 import type { V2Call } from '#etcd/server/state/v2-calls.ts';
 import { failMemberChange } from '#etcd/server/answers/v2-members.ts';
 
 /** A call's request was not applied, in time or at all. */
-export function failV2(m: Parts, open: OpenCall, error: Pick<ApiError, 'code' | 'message'>, cause: EventId): void {
-  const state: V2Call | undefined = m.v2.take(open.id);
-  if (state?.type === 'members') failMemberChange(m, open.id, state, error, cause);
-  else if (state?.type === 'auth') sendMessage(m, open.id, 500, 'Internal Server Error', cause);
-  else sendKeyError(m, open.id, v2Error(V2Code.RaftInternal, error.message), false, cause);
+export function failV2(server: ServerState, open: OpenCall, error: Pick<ApiError, 'code' | 'message'>, cause: EventId): void {
+  const state: V2Call | undefined = server.v2.take(open.id);
+  if (state?.type === 'members') failMemberChange(server, open.id, state, error, cause);
+  else if (state?.type === 'auth') sendMessage(server, open.id, 500, 'Internal Server Error', cause);
+  else sendKeyError(server, open.id, v2Error(V2Code.RaftInternal, error.message), false, cause);
 }

@@ -3,15 +3,15 @@
 import { AlarmRequest_AlarmAction, AlarmType, type AlarmRequest, type AlarmResponse } from '#etcd/api/gen/rpc.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { alarmName, alarmText } from '#etcd/server/backend/maintenance.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /**
  * The answer has no header: 3.4 sends it like this, 3.5 fills it in. An action that does not exist does nothing (etcd
  * panics).
  */
-export function applyAlarm(m: Parts, r: AlarmRequest): AlarmResponse {
-  const { alarms } = m.machine;
+export function applyAlarm(server: ServerState, r: AlarmRequest): AlarmResponse {
+  const { alarms } = server.machine;
   const alarm = { memberId: r.memberID, type: r.alarm };
   const message = { memberID: r.memberID, alarm: r.alarm };
   const fields = { alarm: alarmName(r.alarm), from: formatId(r.memberID) };
@@ -21,16 +21,16 @@ export function applyAlarm(m: Parts, r: AlarmRequest): AlarmResponse {
       const isFirst = !alarms.has(r.alarm);
       alarms.raise(alarm);
       if (isFirst) {
-        if (versionRules(m.config).logsAlarms) m.out.log('alarm-raised', fields);
-        if (!isKnown) m.out.log('alarm-unimplemented', { alarm: alarmText(alarm) });
+        if (versionRules(server.config).logsAlarms) server.out.log('alarm-raised', fields);
+        if (!isKnown) server.out.log('alarm-unimplemented', { alarm: alarmText(alarm) });
       }
       return { header: undefined, alarms: [message] };
     }
     case AlarmRequest_AlarmAction.DEACTIVATE: {
       if (alarms.disarm(alarm) === undefined) return NO_ALARMS;
       if (!alarms.has(r.alarm)) {
-        if (isKnown && versionRules(m.config).logsAlarms) m.out.log('alarm-disarmed', fields);
-        else if (!isKnown) m.out.log('alarm-disarm-unimplemented', { alarm: alarmText(alarm) });
+        if (isKnown && versionRules(server.config).logsAlarms) server.out.log('alarm-disarmed', fields);
+        else if (!isKnown) server.out.log('alarm-disarm-unimplemented', { alarm: alarmText(alarm) });
       }
       return { header: undefined, alarms: [message] };
     }

@@ -9,11 +9,11 @@ import { decodeConfChange, toV2, type ConfChange, type ConfChangeSingle } from '
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import { fail } from '#etcd/server/answers/answer.ts';
 import { answerChange, refuseChange } from '#etcd/server/cluster/member-changes.ts';
-import { reach } from '#etcd/server/contract/crash-points.ts';
+import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { learnerField } from '#etcd/server/logging/start-log.ts';
 import { decodeMember } from '#etcd/server/state/membership.ts';
-import { isLeader, type Parts } from '#etcd/server/state/parts.ts';
+import { isLeader, type ServerState } from '#etcd/server/state/parts.ts';
 import { STOP_DELAY_MICROS } from '#etcd/server/cluster/peer-notice.ts';
 import { answerPromotion } from '#etcd/server/cluster/promotion.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -29,52 +29,59 @@ const NAMES = {
   'update-node': 'ConfChangeUpdateNode',
 } as const;
 
-export function applyConfEntry(m: Parts, entry: Entry, type: 'EntryConfChange' | 'EntryConfChangeV2', cause: EventId): void {
-  reach(m, 'beforeApplyOneConfChange');
+export function applyConfEntry(server: ServerState, entry: Entry, type: 'EntryConfChange' | 'EntryConfChangeV2', cause: EventId): void {
+  hitCrashPoint(server, 'beforeApplyOneConfChange');
   const change = decodeConfChange(type, entry.data);
   const [single] = toV2(change).changes;
-  if (single !== undefined) lookUpMembers(m.machine.v2);
-  const refusal = single === undefined ? undefined : refuseChange(m, single, change.context, entry.index);
-  m.machine.confState = m.raft.applyConfChange(refusal === undefined ? change : nothing());
+  if (single !== undefined) lookUpMembers(server.machine.v2);
+  const refusal = single === undefined ? undefined : refuseChange(server, single, change.context, entry.index);
+  server.machine.confState = server.raft.applyConfChange(refusal === undefined ? change : nothing());
   const request = change.version === 1 ? change.id : 0n;
   const what = single === undefined ? 'leave-joint' : WORDS[single.type];
-  const revision = m.machine.kv.currentRevision;
-  const event = m.out.emit(
+  const revision = server.machine.kv.currentRevision;
+  const event = server.out.emit(
     'applied',
     { index: logIndex(entry.index), term: entry.term, what: `conf-change ${what}`, key: EMPTY_BYTES, revision, request },
     cause,
   );
-  if (refusal !== undefined && versionRules(m.config).hasNewMethods) {
+  if (refusal !== undefined && versionRules(server.config).hasNewMethods) {
     const error = refusal.message.replace(/^etcdserver:/, 'membership:');
-    m.out.log('conf-change-invalid', { shouldApplyV3: true, error }, event);
+    server.out.log('conf-change-invalid', { shouldApplyV3: true, error }, event);
   }
-  if (refusal === undefined && single !== undefined) changeMembership(m, single, change, event, entry.index <= m.loop.recoveredCommit);
-  reach(m, 'playAfterApplyOneConfChange');
-  const proposal = m.proposals.take(request);
-  if (proposal?.waiter.type === 'peer') answerPromotion(m, proposal.waiter.from, proposal.waiter.call, refusal, event);
+  if (refusal === undefined && single !== undefined)
+    changeMembership(server, single, change, event, entry.index <= server.loop.recoveredCommit);
+  hitCrashPoint(server, 'playAfterApplyOneConfChange');
+  const proposal = server.proposals.take(request);
+  if (proposal?.waiter.type === 'peer') answerPromotion(server, proposal.waiter.from, proposal.waiter.call, refusal, event);
   if (proposal?.waiter.type !== 'call') return;
   if (single !== undefined) {
     const kind = { 'raft-conf-change': NAMES[single.type], 'raft-conf-change-node-id': formatId(single.nodeId) };
-    m.out.log('conf-change-applied', { 'local-member-id': formatId(m.self), ...kind }, event);
+    server.out.log('conf-change-applied', { 'local-member-id': formatId(server.self), ...kind }, event);
   }
-  if (refusal === undefined) answerChange(m, proposal.waiter.call, single?.nodeId ?? NO_NODE, event);
-  else fail(m, proposal.waiter.call, refusal, event);
+  if (refusal === undefined) answerChange(server, proposal.waiter.call, single?.nodeId ?? NO_NODE, event);
+  else fail(server, proposal.waiter.call, refusal, event);
 }
 
 const nothing = (): ConfChange => ({ version: 1, id: 0n, change: { type: 'update-node', nodeId: NO_NODE }, context: EMPTY_BYTES });
 
-function changeMembership(m: Parts, { type, nodeId: id }: ConfChangeSingle, change: ConfChange, cause: EventId, isReplayed: boolean): void {
-  const { cluster } = m.machine;
-  const ids = { 'cluster-id': formatId(m.clusterId), 'local-member-id': formatId(m.self) };
+function changeMembership(
+  server: ServerState,
+  { type, nodeId: id }: ConfChangeSingle,
+  change: ConfChange,
+  cause: EventId,
+  isReplayed: boolean,
+): void {
+  const { cluster } = server.machine;
+  const ids = { 'cluster-id': formatId(server.clusterId), 'local-member-id': formatId(server.self) };
   if (type === 'remove-node') {
     const { peerUrls = [], isLearner = false } = cluster.get(id) ?? {};
     cluster.remove(id);
-    keepRemoved(m, id);
-    m.peers.forget(id);
+    keepRemoved(server, id);
+    server.peers.forget(id);
     const peer = { 'removed-remote-peer-id': formatId(id), 'removed-remote-peer-urls': peerUrls };
-    m.out.log('removed-member', { ...ids, ...peer, ...learnerField(m.config, 'removed-remote-peer', isLearner) }, cause);
-    if (id === m.self) {
-      m.loop.stopAt = simTime(m.out.now + STOP_DELAY_MICROS);
+    server.out.log('removed-member', { ...ids, ...peer, ...learnerField(server.config, 'removed-remote-peer', isLearner) }, cause);
+    if (id === server.self) {
+      server.loop.stopAt = simTime(server.out.now + STOP_DELAY_MICROS);
     }
     return;
   }
@@ -82,25 +89,29 @@ function changeMembership(m: Parts, { type, nodeId: id }: ConfChangeSingle, chan
   if (known !== undefined && type === 'add-node') {
     const promoted = { ...known, isLearner: false };
     cluster.put(promoted);
-    keepChanged(m, promoted);
-    if (isLeader(m)) m.metrics.promotions++;
-    m.out.log('promoted-member', versionRules(m.config).logsBootstrap ? { ...ids, 'promoted-member-id': formatId(id) } : ids, cause);
+    keepChanged(server, promoted);
+    if (isLeader(server)) server.metrics.promotions++;
+    server.out.log(
+      'promoted-member',
+      versionRules(server.config).logsBootstrap ? { ...ids, 'promoted-member-id': formatId(id) } : ids,
+      cause,
+    );
     return;
   }
   const member = decodeMember(change.context);
   if (known !== undefined) {
     // Up to 3.5 a learner counts as a voter from then on, in lists only.
-    const isLearner = known.isLearner && versionRules(m.config).keepsLearners;
+    const isLearner = known.isLearner && versionRules(server.config).keepsLearners;
     const updated = { ...known, peerUrls: member.peerUrls, isLearner };
     cluster.put(updated);
-    keepChanged(m, updated);
+    keepChanged(server, updated);
     const peer = { 'updated-remote-peer-id': formatId(id), 'updated-remote-peer-urls': member.peerUrls };
-    m.out.log('updated-member', { ...ids, ...peer, ...learnerField(m.config, 'updated-remote-peer', isLearner) }, cause);
+    server.out.log('updated-member', { ...ids, ...peer, ...learnerField(server.config, 'updated-remote-peer', isLearner) }, cause);
     return;
   }
   cluster.put({ ...member, id });
-  keepAdded(m, { ...member, id });
+  keepAdded(server, { ...member, id });
   const peer = { 'added-peer-id': formatId(id), 'added-peer-peer-urls': member.peerUrls };
-  const line = isReplayed && versionRules(m.config).logsBootstrap ? 'already-added-member' : 'added-member';
-  m.out.log(line, { ...ids, ...peer, ...learnerField(m.config, 'added-peer', member.isLearner) }, cause);
+  const line = isReplayed && versionRules(server.config).logsBootstrap ? 'already-added-member' : 'added-member';
+  server.out.log(line, { ...ids, ...peer, ...learnerField(server.config, 'added-peer', member.isLearner) }, cause);
 }

@@ -13,11 +13,11 @@ import type { Entry } from '#etcd/raft/log/entry.ts';
 import { answerProposal, failProposal } from '#etcd/server/apply/outcome.ts';
 import { onAutoCompacted } from '#etcd/server/backend/auto-compaction.ts';
 import { applyConfEntry } from '#etcd/server/apply/conf-change.ts';
-import { breaks } from '#etcd/server/contract/broken-rules.ts';
-import { reach } from '#etcd/server/contract/crash-points.ts';
+import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
+import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { applyRequest } from '#etcd/server/apply/request.ts';
 import { onAppliedOverQuota } from '#etcd/server/backend/quota.ts';
-import { coreOf, isLeader, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, isLeader, type ServerState } from '#etcd/server/state/parts.ts';
 import { onFirstEntryOfTerm } from '#etcd/server/cluster/leadership.ts';
 import { onAppliedForLeases } from '#etcd/server/lease/forwarding.ts';
 import { onAppliedForReads } from '#etcd/server/kv/read-index.ts';
@@ -34,23 +34,29 @@ import { operationName } from '#etcd/server/apply/operation-name.ts';
  * @param waitedMicros for the backend, which counts as the time of the first request
  * @returns the first request among them
  */
-export function applyEntries(m: Parts, entries: readonly Entry[], cause: EventId, waitedMicros: number): AppliedEntry | undefined {
-  const { machine } = m;
+export function applyEntries(
+  server: ServerState,
+  entries: readonly Entry[],
+  cause: EventId,
+  waitedMicros: number,
+): AppliedEntry | undefined {
+  const { machine } = server;
   let first: AppliedEntry | undefined;
-  const inOrder = breaks(m.config, 'swap-applies') ? swapped(entries) : entries;
-  if (inOrder.length > 0) reach(m, 'playBeforeApply');
+  const inOrder = isRuleDisabled(server.config, 'swap-applies') ? swapped(entries) : entries;
+  if (inOrder.length > 0) hitCrashPoint(server, 'playBeforeApply');
   for (const entry of inOrder) {
     if (entry.index <= machine.appliedIndex) continue; // known from a snapshot
     assert(entry.index === machine.appliedIndex + 1, () => `entry ${entry.index} is applied after ${machine.appliedIndex}`);
     machine.appliedIndex = logIndex(entry.index);
     machine.appliedTerm = term(entry.term);
-    const applied = applyEntry(m, entry, cause);
-    if (m.halt !== undefined) return first;
-    if (applied !== undefined) m.metrics.worked(operationName(applied.request), applied.outcome.ok, first === undefined ? waitedMicros : 0);
+    const applied = applyEntry(server, entry, cause);
+    if (server.halt !== undefined) return first;
+    if (applied !== undefined)
+      server.metrics.worked(operationName(applied.request), applied.outcome.ok, first === undefined ? waitedMicros : 0);
     first ??= applied;
   }
-  onAppliedForReads(m);
-  onAppliedForLeases(m);
+  onAppliedForReads(server);
+  onAppliedForLeases(server);
   return first;
 }
 
@@ -63,52 +69,59 @@ function swapped(entries: readonly Entry[]): readonly Entry[] {
   return entries.with(at, { ...first, data: second.data }).with(at + 1, { ...second, data: first.data });
 }
 
-function applyEntry(m: Parts, entry: Entry, cause: EventId): AppliedEntry | undefined {
+function applyEntry(server: ServerState, entry: Entry, cause: EventId): AppliedEntry | undefined {
   if (entry.type !== 'EntryNormal') {
-    applyConfEntry(m, entry, entry.type, cause);
+    applyConfEntry(server, entry, entry.type, cause);
     return undefined;
   }
   if (entry.data.length === 0) {
-    const event = emitApplied(m, entry, 'empty', undefined, 0n, cause);
-    onFirstEntryOfTerm(m, event, isLeader(m));
+    const event = emitApplied(server, entry, 'empty', undefined, 0n, cause);
+    onFirstEntryOfTerm(server, event, isLeader(server));
     return undefined;
   }
   const request = InternalRaftRequest.decode(entry.data);
   const id = request.header?.ID ?? request.ID;
-  const before = m.machine.kv.currentRevision;
-  const { what, key, outcome } = applyRequest(m, request);
-  if (m.machine.kv.currentRevision !== before) m.machine.changedIndex = logIndex(entry.index);
-  const event = emitApplied(m, entry, what, key, id, cause);
-  reach(m, 'playAfterApply');
-  if (m.config.broken.length > 0) rotHistory(m);
-  const proposal = m.proposals.take(id);
+  const before = server.machine.kv.currentRevision;
+  const { what, key, outcome } = applyRequest(server, request);
+  if (server.machine.kv.currentRevision !== before) server.machine.changedIndex = logIndex(entry.index);
+  const event = emitApplied(server, entry, what, key, id, cause);
+  hitCrashPoint(server, 'playAfterApply');
+  if (server.config.broken.length > 0) rotHistory(server);
+  const proposal = server.proposals.take(id);
   // Before a leader is known, what is applied is what a member did before it was started again.
-  const isNews = coreOf(m).lead !== NO_NODE && !m.machine.alarms.has(AlarmType.NOSPACE);
-  if (isNews && !outcome.ok && outcome.error === ERRORS.NoSpace) onAppliedOverQuota(m, proposal?.waiter ?? { type: 'nobody' }, event);
-  else if (proposal !== undefined) conclude(m, proposal, outcome, event);
+  const isNews = coreOf(server).lead !== NO_NODE && !server.machine.alarms.has(AlarmType.NOSPACE);
+  if (isNews && !outcome.ok && outcome.error === ERRORS.NoSpace) onAppliedOverQuota(server, proposal?.waiter ?? { type: 'nobody' }, event);
+  else if (proposal !== undefined) conclude(server, proposal, outcome, event);
   return { request, outcome };
 }
 
 /** Tells whoever waits what became of a proposal. */
-function conclude(m: Parts, proposal: Proposal, outcome: AppliedRequest['outcome'], event: EventId): void {
-  if (proposal.waiter.type === 'publish') finishPublish(m, event);
+function conclude(server: ServerState, proposal: Proposal, outcome: AppliedRequest['outcome'], event: EventId): void {
+  if (proposal.waiter.type === 'publish') finishPublish(server, event);
   else if (proposal.waiter.type === 'cluster-version') {
-    const version = m.machine.cluster.version ?? '';
-    m.out.log('cluster-version-updated', { 'cluster-version': version.slice(0, version.lastIndexOf('.')) }, event);
-  } else if (proposal.waiter.type === 'compactor') onAutoCompacted(m, outcome.ok ? undefined : outcome.error, event);
-  else if (proposal.waiter.type === 'renewal') finishRenewal(m, proposal.waiter, event);
+    const version = server.machine.cluster.version ?? '';
+    server.out.log('cluster-version-updated', { 'cluster-version': version.slice(0, version.lastIndexOf('.')) }, event);
+  } else if (proposal.waiter.type === 'compactor') onAutoCompacted(server, outcome.ok ? undefined : outcome.error, event);
+  else if (proposal.waiter.type === 'renewal') finishRenewal(server, proposal.waiter, event);
   else if (proposal.waiter.type === 'call') {
-    if (outcome.ok) answerProposal(m, proposal.waiter.call, outcome.response, event);
-    else failProposal(m, proposal, outcome.error, event);
+    if (outcome.ok) answerProposal(server, proposal.waiter.call, outcome.response, event);
+    else failProposal(server, proposal, outcome.error, event);
   }
 }
 
-function emitApplied(m: Parts, entry: Entry, what: string, key: Uint8Array | undefined, request: bigint, cause: EventId): EventId {
-  const event = m.out.emit(
+function emitApplied(
+  server: ServerState,
+  entry: Entry,
+  what: string,
+  key: Uint8Array | undefined,
+  request: bigint,
+  cause: EventId,
+): EventId {
+  const event = server.out.emit(
     'applied',
-    { index: entry.index, term: entry.term, what, key: key ?? new Uint8Array(0), revision: m.machine.kv.currentRevision, request },
+    { index: entry.index, term: entry.term, what, key: key ?? new Uint8Array(0), revision: server.machine.kv.currentRevision, request },
     cause,
   );
-  m.out.lastApplied = event;
+  server.out.lastApplied = event;
   return event;
 }

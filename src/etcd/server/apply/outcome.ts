@@ -8,78 +8,78 @@ import type { EventId } from '#base/brand.ts';
 import { answer, answerBare, fail } from '#etcd/server/answers/answer.ts';
 import { sendHealth } from '#etcd/server/answers/gateway.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
-import { coreOf, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
 import type { Proposal } from '#etcd/server/state/proposals.ts';
 import { answerDowngrade } from '#etcd/server/cluster/downgrade.ts';
 import { answerV2 } from '#etcd/server/v2/success.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /** Answers a call with what the state machine gave. */
-export function answerProposal(m: Parts, call: CallId, response: RequestResponse, cause: EventId): void {
+export function answerProposal(server: ServerState, call: CallId, response: RequestResponse, cause: EventId): void {
   switch (response.type) {
     case 'put':
-      return answer(m, call, KVService.Put, response.value, cause);
+      return answer(server, call, KVService.Put, response.value, cause);
     case 'delete':
-      return answer(m, call, KVService.DeleteRange, response.value, cause);
+      return answer(server, call, KVService.DeleteRange, response.value, cause);
     case 'txn':
-      return answer(m, call, KVService.Txn, response.value, cause);
+      return answer(server, call, KVService.Txn, response.value, cause);
     case 'compact':
-      if (response.waitsFor > Math.max(0, m.machine.kv.finishedCompactRevision))
-        m.loop.compactWaits.push({ call, revision: response.waitsFor });
-      else answer(m, call, KVService.Compact, response.value, cause);
+      if (response.waitsFor > Math.max(0, server.machine.kv.finishedCompactRevision))
+        server.loop.compactWaits.push({ call, revision: response.waitsFor });
+      else answer(server, call, KVService.Compact, response.value, cause);
       return;
     case 'lease-grant':
-      return answer(m, call, LeaseService.LeaseGrant, response.value, cause);
+      return answer(server, call, LeaseService.LeaseGrant, response.value, cause);
     case 'lease-revoke':
-      return answer(m, call, LeaseService.LeaseRevoke, response.value, cause);
+      return answer(server, call, LeaseService.LeaseRevoke, response.value, cause);
     case 'alarm':
       // The call asked for something else, for which there is no space.
-      if (m.calls.get(call)?.method !== MaintenanceService.Alarm.path) return fail(m, call, ERRORS.NoSpace, cause);
-      if (!versionRules(m.config).alarmHasHeader) answerBare(m, call, MaintenanceService.Alarm, response.value, cause);
-      else answer(m, call, MaintenanceService.Alarm, response.value, cause);
+      if (server.calls.get(call)?.method !== MaintenanceService.Alarm.path) return fail(server, call, ERRORS.NoSpace, cause);
+      if (!versionRules(server.config).alarmHasHeader) answerBare(server, call, MaintenanceService.Alarm, response.value, cause);
+      else answer(server, call, MaintenanceService.Alarm, response.value, cause);
       return;
     case 'auth':
-      return response.send(m, call, cause);
+      return response.send(server, call, cause);
     case 'downgrade':
-      return answerDowngrade(m, call, cause);
+      return answerDowngrade(server, call, cause);
     case 'v2':
     case 'nothing': {
       // A health probe of 3.4: that it came through the log is the answer.
-      const open = m.calls.get(call);
-      if (open?.http?.kind === 'v2' && response.type === 'v2') answerV2(m, open, response.result, cause);
+      const open = server.calls.get(call);
+      if (open?.http?.kind === 'v2' && response.type === 'v2') answerV2(server, open, response.result, cause);
       if (open?.http?.kind !== 'health') return;
-      const at = m.forwarded.findIndex((f) => f.call.client === call.client && f.call.call === call.call);
-      if (at >= 0) m.forwarded.splice(at, 1);
-      sendHealth(m, open, undefined, cause);
-      m.calls.close(call);
+      const at = server.forwarded.findIndex((f) => f.call.client === call.client && f.call.call === call.call);
+      if (at >= 0) server.forwarded.splice(at, 1);
+      sendHealth(server, open, undefined, cause);
+      server.calls.close(call);
     }
   }
 }
 
-export function failProposal(m: Parts, proposal: Proposal, error: Pick<ApiError, 'code' | 'message'>, cause: EventId): void {
-  if (proposal.waiter.type === 'call') fail(m, proposal.waiter.call, error, cause);
-  if (proposal.waiter.type === 'renewal') failRenewal(m, proposal.waiter, error, cause);
+export function failProposal(server: ServerState, proposal: Proposal, error: Pick<ApiError, 'code' | 'message'>, cause: EventId): void {
+  if (proposal.waiter.type === 'call') fail(server, proposal.waiter.call, error, cause);
+  if (proposal.waiter.type === 'renewal') failRenewal(server, proposal.waiter, error, cause);
 }
 
 /**
  * Why a proposal's time is over, in etcd's texts. One that never reached the core, because there was no leader, ends
  * with the bare error of its context, as etcd's does.
  */
-export function timeoutOf(m: Parts, proposal: Proposal, isQueued: boolean): Pick<ApiError, 'code' | 'message'> {
+export function timeoutOf(server: ServerState, proposal: Proposal, isQueued: boolean): Pick<ApiError, 'code' | 'message'> {
   // The v2 API waits for its own time and not for the proposal's.
-  const isV2 = proposal.waiter.type === 'call' && m.calls.get(proposal.waiter.call)?.http?.kind === 'v2';
+  const isV2 = proposal.waiter.type === 'call' && server.calls.get(proposal.waiter.call)?.http?.kind === 'v2';
   if (isQueued && !isV2) {
-    return { code: versionRules(m.config).noLeaderWriteCode, message: ERRORS.DeadlineExceeded.message };
+    return { code: versionRules(server.config).noLeaderWriteCode, message: ERRORS.DeadlineExceeded.message };
   }
-  const { now } = m.out;
-  const { electedAt } = m.loop;
-  const lostAt = electedAt - 2 * m.config.electionMicros;
+  const { now } = server.out;
+  const { electedAt } = server.loop;
+  const lostAt = electedAt - 2 * server.config.electionMicros;
   if (electedAt > 0 && proposal.startedAt > lostAt && proposal.startedAt < electedAt) return ERRORS.TimeoutDueToLeaderFail;
-  const { lead, config } = coreOf(m);
-  if (lead === m.self) {
-    const connected = config.voters.filter((id) => id === m.self || m.peers.isConnectedSince(id, proposal.startedAt, now)).length;
+  const { lead, config } = coreOf(server);
+  if (lead === server.self) {
+    const connected = config.voters.filter((id) => id === server.self || server.peers.isConnectedSince(id, proposal.startedAt, now)).length;
     return connected > config.voters.length / 2 ? ERRORS.Timeout : ERRORS.TimeoutDueToConnectionLost;
   }
-  if (lead !== 0n && !m.peers.isConnectedSince(lead, proposal.startedAt, now)) return ERRORS.TimeoutDueToConnectionLost;
+  if (lead !== 0n && !server.peers.isConnectedSince(lead, proposal.startedAt, now)) return ERRORS.TimeoutDueToConnectionLost;
   return ERRORS.Timeout;
 }

@@ -17,8 +17,8 @@ import { refuseEntry } from '#etcd/server/auth/permissions.ts';
 import { applyTxn } from '#etcd/server/kv/txn.ts';
 import { revisionHeader, toApiError } from '#etcd/server/answers/kv-messages.ts';
 import { scheduleCompaction } from '#etcd/server/backend/compaction.ts';
-import { breaks } from '#etcd/server/contract/broken-rules.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { isOverQuota } from '#etcd/server/backend/quota.ts';
 import { onDowngradeSet, onVersionSet } from '#etcd/server/cluster/version-monitor.ts';
 import { applyAttributes } from '#etcd/server/cluster/publish.ts';
@@ -28,20 +28,20 @@ import { applyV2 } from '#etcd/server/v2/apply-v2.ts';
 const NOTHING: Applied<RequestResponse> = applied({ type: 'nothing' });
 
 /** Applies a request. */
-export function applyRequest(m: Parts, r: InternalRaftRequest): AppliedRequest {
+export function applyRequest(server: ServerState, r: InternalRaftRequest): AppliedRequest {
   // The applier of an alarm stands before the one that asks for permissions.
-  const refusal = refusedByAlarm(m, r) ?? refuseEntry(m, r);
+  const refusal = refusedByAlarm(server, r) ?? refuseEntry(server, r);
   if (refusal !== undefined) return { what: 'denied', key: firstKeyOf(r), outcome: refused(refusal) };
   // etcd looks at the quota where it applies as well: what is over it was done all the same, and is answered with the
   // error.
-  const isOver = isOverQuota(m, r);
-  const result = applyBody(m, r);
-  if (result.outcome.ok) count(m, r, result.outcome.response);
+  const isOver = isOverQuota(server, r);
+  const result = applyBody(server, r);
+  if (result.outcome.ok) count(server, r, result.outcome.response);
   return isOver && result.outcome.ok ? { ...result, outcome: refused(ERRORS.NoSpace) } : result;
 }
 
 /** Counts what an entry did, as etcd's storage does for each transaction. */
-function count({ metrics }: Parts, { put }: InternalRaftRequest, response: RequestResponse): void {
+function count({ metrics }: ServerState, { put }: InternalRaftRequest, response: RequestResponse): void {
   switch (response.type) {
     case 'put':
       metrics.add('puts');
@@ -65,8 +65,8 @@ function count({ metrics }: Parts, { put }: InternalRaftRequest, response: Reque
   }
 }
 
-function applyBody(m: Parts, r: InternalRaftRequest): AppliedRequest {
-  const { kv, lessor } = m.machine;
+function applyBody(server: ServerState, r: InternalRaftRequest): AppliedRequest {
+  const { kv, lessor } = server.machine;
   if (r.put !== undefined) {
     const { put } = r;
     const refusal = refusePut(kv, put, lessor);
@@ -86,50 +86,54 @@ function applyBody(m: Parts, r: InternalRaftRequest): AppliedRequest {
     const outcome = applyTxn(kv, () => kv.writeTxn(), r.txn, lessor);
     return { what: 'txn', key: firstKeyOf(r), outcome: outcome.ok ? applied({ type: 'txn', value: outcome.response }) : outcome };
   }
-  if (r.compaction !== undefined) return applyCompaction(m, r.compaction);
-  if (r.leaseGrant !== undefined || r.leaseRevoke !== undefined) return applyLease(m, r);
+  if (r.compaction !== undefined) return applyCompaction(server, r.compaction);
+  if (r.leaseGrant !== undefined || r.leaseRevoke !== undefined) return applyLease(server, r);
   if (r.leaseCheckpoint !== undefined) {
     for (const { ID, remainingTTL } of r.leaseCheckpoint.checkpoints)
-      lessor.checkpoint({ id: leaseId(ID), remaining: remainingTTL }, m.out.now);
+      lessor.checkpoint({ id: leaseId(ID), remaining: remainingTTL }, server.out.now);
     return { what: 'lease-checkpoint', key: undefined, outcome: NOTHING };
   }
-  if (r.alarm !== undefined) return { what: 'alarm', key: undefined, outcome: applied({ type: 'alarm', value: applyAlarm(m, r.alarm) }) };
+  if (r.alarm !== undefined)
+    return { what: 'alarm', key: undefined, outcome: applied({ type: 'alarm', value: applyAlarm(server, r.alarm) }) };
   if (r.v2 !== undefined) {
-    const { what, key, result } = applyV2(m, r.v2);
+    const { what, key, result } = applyV2(server, r.v2);
     return { what, key, outcome: result === undefined ? NOTHING : applied({ type: 'v2', result }) };
   }
-  const own = applyOwn(m, r);
+  const own = applyOwn(server, r);
   if (own !== undefined) return { what: own, key: undefined, outcome: own === 'downgrade' ? applied({ type: 'downgrade' }) : NOTHING };
-  const auth = applyAuth(m, r);
+  const auth = applyAuth(server, r);
   if (auth !== undefined)
     return { what: auth.what, key: undefined, outcome: auth.ok ? applied({ type: 'auth', send: auth.send }) : refused(auth.error) };
   return { what: 'nothing', key: undefined, outcome: NOTHING };
 }
 
 /** What members say of themselves and of the cluster, from 3.6 on; 3.5 reads it too. @returns what it was */
-function applyOwn(m: Parts, { clusterVersionSet, clusterMemberAttrSet, downgradeInfoSet }: InternalRaftRequest): string | undefined {
+function applyOwn(
+  server: ServerState,
+  { clusterVersionSet, clusterMemberAttrSet, downgradeInfoSet }: InternalRaftRequest,
+): string | undefined {
   if (clusterVersionSet !== undefined) {
-    onVersionSet(m, clusterVersionSet.ver);
-    keepSet(m, VERSION_KEY, clusterVersionSet.ver);
+    onVersionSet(server, clusterVersionSet.ver);
+    keepSet(server, VERSION_KEY, clusterVersionSet.ver);
     return 'cluster-version';
   }
   if (clusterMemberAttrSet !== undefined) {
     const { memberID, memberAttributes } = clusterMemberAttrSet;
-    applyAttributes(m, nodeId(memberID), { name: memberAttributes?.name ?? '', clientUrls: memberAttributes?.clientUrls ?? [] });
+    applyAttributes(server, nodeId(memberID), { name: memberAttributes?.name ?? '', clientUrls: memberAttributes?.clientUrls ?? [] });
     return 'publish';
   }
   if (downgradeInfoSet === undefined) return undefined;
-  onDowngradeSet(m, downgradeInfoSet.enabled ? downgradeInfoSet.ver : undefined);
+  onDowngradeSet(server, downgradeInfoSet.enabled ? downgradeInfoSet.ver : undefined);
   return 'downgrade';
 }
 
-function applyCompaction(m: Parts, { revision, physical }: CompactionRequest): AppliedRequest {
-  const { kv } = m.machine;
+function applyCompaction(server: ServerState, { revision, physical }: CompactionRequest): AppliedRequest {
+  const { kv } = server.machine;
   const asked = Number(revision);
-  const at = breaks(m.config, 'compact-too-far') ? Math.min(asked + 1, kv.currentRevision) : asked;
+  const at = isRuleDisabled(server.config, 'compact-too-far') ? Math.min(asked + 1, kv.currentRevision) : asked;
   const compacted = kv.compact(at);
   if (compacted.type !== 'scheduled') return { what: 'compact', key: undefined, outcome: refused(toApiError(compacted)) };
-  scheduleCompaction(m, at);
+  scheduleCompaction(server, at);
   const value = { header: revisionHeader(kv.currentRevision) };
   return { what: 'compact', key: undefined, outcome: applied({ type: 'compact', value, waitsFor: physical ? at : 0 }) };
 }
@@ -139,10 +143,10 @@ function applyCompaction(m: Parts, { revision, physical }: CompactionRequest): A
  * both.
  */
 function refusedByAlarm(
-  m: Parts,
+  server: ServerState,
   { put, txn, leaseGrant, deleteRange, compaction, leaseRevoke }: InternalRaftRequest,
 ): ApiError | undefined {
-  const { refusing } = m.machine.alarms;
+  const { refusing } = server.machine.alarms;
   if (refusing === 'nothing') return undefined;
   if (refusing === 'changes') {
     const isChange = [put, txn, leaseGrant, deleteRange, compaction, leaseRevoke].some((body) => body !== undefined);
@@ -162,11 +166,11 @@ function firstKeyOf(r: InternalRaftRequest): Bytes | undefined {
   return request === undefined || request.type === 'requestTxn' ? undefined : request.value.key;
 }
 
-function applyLease(m: Parts, r: InternalRaftRequest): AppliedRequest {
-  const { lessor, kv } = m.machine;
+function applyLease(server: ServerState, r: InternalRaftRequest): AppliedRequest {
+  const { lessor, kv } = server.machine;
   if (r.leaseGrant !== undefined) {
     const what = 'lease-grant';
-    const granted = lessor.grant(leaseId(r.leaseGrant.ID), r.leaseGrant.TTL, m.out.now);
+    const granted = lessor.grant(leaseId(r.leaseGrant.ID), r.leaseGrant.TTL, server.out.now);
     if (granted.ok) {
       const value = { header: revisionHeader(kv.currentRevision), ID: r.leaseGrant.ID, TTL: granted.ttl, error: '' };
       return { what, key: undefined, outcome: applied({ type: 'lease-grant', value }) };
@@ -179,7 +183,7 @@ function applyLease(m: Parts, r: InternalRaftRequest): AppliedRequest {
   if (keys === undefined) return { what: 'lease-revoke', key: undefined, outcome: refused(ERRORS.LeaseNotFound) };
   if (keys.length > 0) {
     const txn = kv.writeTxn();
-    for (const key of breaks(m.config, 'revoke-half') ? keys.slice(0, 1) : keys) txn.deleteRange(key);
+    for (const key of isRuleDisabled(server.config, 'revoke-half') ? keys.slice(0, 1) : keys) txn.deleteRange(key);
     txn.end();
   }
   return {

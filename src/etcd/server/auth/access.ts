@@ -11,7 +11,7 @@ import { leaseId } from '#base/brand.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { whoAsks } from '#etcd/server/proposals/who-asks.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 type Need = 'user' | 'root';
@@ -28,14 +28,14 @@ const NEEDS: ReadonlyMap<string, Need> = new Map<string, Need>([
 ]);
 
 /** Why a call is refused before anything is done for it. */
-export function refuseCaller(m: Parts, call: OpenCall, body: Bytes): ApiError | undefined {
-  if (!m.machine.auth.isEnabled || !versionRules(m.config).guardsAllCalls) return undefined;
+export function refuseCaller(server: ServerState, call: OpenCall, body: Bytes): ApiError | undefined {
+  if (!server.machine.auth.isEnabled || !versionRules(server.config).guardsAllCalls) return undefined;
   const need = needOf(call.method, body);
   if (need === undefined) return undefined;
-  const who = whoAsks(m, call);
+  const who = whoAsks(server, call);
   if (!who.ok) return who.error;
   if (who.info.username === '') return ERRORS.UserEmpty;
-  return need === 'root' ? m.machine.auth.refuseAdmin(who.info) : undefined;
+  return need === 'root' ? server.machine.auth.refuseAdmin(who.info) : undefined;
 }
 
 function needOf(method: string, body: Bytes): Need | undefined {
@@ -44,33 +44,38 @@ function needOf(method: string, body: Bytes): Need | undefined {
 }
 
 /** Why someone may not renew a lease: whoever keeps keys alive must be allowed to write them. */
-export const refuseRenewal = (m: Parts, call: Pick<OpenCall, 'token'>, id: bigint): ApiError | undefined =>
-  refuseLeases(m, call, [id], 'write');
+export const refuseRenewal = (server: ServerState, call: Pick<OpenCall, 'token'>, id: bigint): ApiError | undefined =>
+  refuseLeases(server, call, [id], 'write');
 
 /** Why someone is not told which leases there are. */
-export const refuseLeaseList = (m: Parts, call: Pick<OpenCall, 'token'>): ApiError | undefined =>
+export const refuseLeaseList = (server: ServerState, call: Pick<OpenCall, 'token'>): ApiError | undefined =>
   refuseLeases(
-    m,
+    server,
     call,
-    m.machine.lessor.list().map(({ id }) => BigInt(id)),
+    server.machine.lessor.list().map(({ id }) => BigInt(id)),
     'read',
   );
 
-function refuseLeases(m: Parts, call: Pick<OpenCall, 'token'>, ids: readonly bigint[], what: 'read' | 'write'): ApiError | undefined {
-  if (!m.machine.auth.isEnabled || !versionRules(m.config).guardsAllCalls) return undefined;
-  const who = whoAsks(m, call);
+function refuseLeases(
+  server: ServerState,
+  call: Pick<OpenCall, 'token'>,
+  ids: readonly bigint[],
+  what: 'read' | 'write',
+): ApiError | undefined {
+  if (!server.machine.auth.isEnabled || !versionRules(server.config).guardsAllCalls) return undefined;
+  const who = whoAsks(server, call);
   if (!who.ok) return who.error;
   if (who.info.username === '') return ERRORS.UserEmpty;
   for (const id of ids) {
-    const refusal = refuseKeys(m, who.info, id, what);
+    const refusal = refuseKeys(server, who.info, id, what);
     if (refusal !== undefined) return refusal;
   }
   return undefined;
 }
 
-function refuseKeys(m: Parts, who: AuthInfo, id: bigint, what: 'read' | 'write'): ApiError | undefined {
-  for (const key of m.machine.lessor.get(leaseId(id))?.keys ?? []) {
-    const refusal = m.machine.auth.refuse(who, what, key, EMPTY_BYTES);
+function refuseKeys(server: ServerState, who: AuthInfo, id: bigint, what: 'read' | 'write'): ApiError | undefined {
+  for (const key of server.machine.lessor.get(leaseId(id))?.keys ?? []) {
+    const refusal = server.machine.auth.refuse(who, what, key, EMPTY_BYTES);
     if (refusal !== undefined) return refusal;
   }
   return undefined;

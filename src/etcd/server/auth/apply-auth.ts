@@ -6,7 +6,7 @@ import { AuthService } from '#etcd/api/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import type { AuthInfo, AuthOutcome } from '#etcd/auth/auth-store.ts';
 import { answer, type Answering, type Headed } from '#etcd/server/answers/answer.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { isPermissionRange } from '#etcd/auth/permission.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
@@ -15,7 +15,7 @@ export type AuthApplied =
   | { readonly what: string; readonly ok: false; readonly error: ApiError };
 
 function done<Response extends Headed>(what: string, method: Answering<Response>, response: Response): AuthApplied {
-  return { what, ok: true, send: (m, call, cause) => answer(m, call, method, response, cause) };
+  return { what, ok: true, send: (server, call, cause) => answer(server, call, method, response, cause) };
 }
 
 function change<Response extends Headed>(what: string, method: Answering<Response>, response: Response, refusal: AuthOutcome): AuthApplied {
@@ -25,30 +25,30 @@ function change<Response extends Headed>(what: string, method: Answering<Respons
 const EMPTY = { header: undefined };
 
 /** Why an entry's author may not manage users and roles. */
-const refuseManager = ({ machine }: Parts, who: AuthInfo): AuthOutcome =>
+const refuseManager = ({ machine }: ServerState, who: AuthInfo): AuthOutcome =>
   machine.alarms.isPastAuth ? undefined : machine.auth.refuseAdmin(who);
 
 /** Applies an auth entry; undefined if it is none. */
-export function applyAuth(m: Parts, r: InternalRaftRequest): AuthApplied | undefined {
-  if (r.authenticate !== undefined) return applyAuthenticate(m, r.authenticate.name, r.authenticate.simpleToken);
+export function applyAuth(server: ServerState, r: InternalRaftRequest): AuthApplied | undefined {
+  if (r.authenticate !== undefined) return applyAuthenticate(server, r.authenticate.name, r.authenticate.simpleToken);
   const who: AuthInfo = { username: r.header?.username ?? '', revision: Number(r.header?.authRevision ?? 0n) };
-  return applyQuestion(m, r, who) ?? applySwitch(m, r, who) ?? applyUser(m, r, who) ?? applyRole(m, r, who);
+  return applyQuestion(server, r, who) ?? applySwitch(server, r, who) ?? applyUser(server, r, who) ?? applyRole(server, r, who);
 }
 
-function applyAuthenticate(m: Parts, name: string, prefix: string): AuthApplied {
-  const { auth } = m.machine;
+function applyAuthenticate(server: ServerState, name: string, prefix: string): AuthApplied {
+  const { auth } = server.machine;
   const what = 'authenticate';
   if (!auth.isEnabled) return { what, ok: false, error: ERRORS.AuthNotEnabled };
   if (!auth.hasUser(name)) return { what, ok: false, error: ERRORS.AuthFailed };
-  const token = `${prefix}.${m.machine.appliedIndex}`;
-  m.tokens.issue(token, name, m.out.now);
+  const token = `${prefix}.${server.machine.appliedIndex}`;
+  server.tokens.issue(token, name, server.out.now);
   return done(what, AuthService.Authenticate, { header: undefined, token });
 }
 
 /** What users may also ask of themselves. */
-function applyQuestion(m: Parts, r: InternalRaftRequest, who: AuthInfo): AuthApplied | undefined {
-  const { auth } = m.machine;
-  const denied = refuseManager(m, who);
+function applyQuestion(server: ServerState, r: InternalRaftRequest, who: AuthInfo): AuthApplied | undefined {
+  const { auth } = server.machine;
+  const denied = refuseManager(server, who);
   if (r.authUserGet !== undefined) {
     const { name } = r.authUserGet;
     const roles = auth.rolesOf(name);
@@ -74,18 +74,18 @@ function applyQuestion(m: Parts, r: InternalRaftRequest, who: AuthInfo): AuthApp
   return undefined;
 }
 
-function applySwitch(m: Parts, r: InternalRaftRequest, who: AuthInfo): AuthApplied | undefined {
-  const { auth } = m.machine;
-  if (r.authEnable !== undefined) return change('auth-enable', AuthService.AuthEnable, EMPTY, refuseManager(m, who) ?? auth.enable());
+function applySwitch(server: ServerState, r: InternalRaftRequest, who: AuthInfo): AuthApplied | undefined {
+  const { auth } = server.machine;
+  if (r.authEnable !== undefined) return change('auth-enable', AuthService.AuthEnable, EMPTY, refuseManager(server, who) ?? auth.enable());
   if (r.authDisable === undefined) return undefined;
-  const refusal = refuseManager(m, who) ?? auth.disable();
-  if (refusal === undefined) m.tokens.forget();
+  const refusal = refuseManager(server, who) ?? auth.disable();
+  if (refusal === undefined) server.tokens.forget();
   return change('auth-disable', AuthService.AuthDisable, EMPTY, refusal);
 }
 
-function applyUser(m: Parts, r: InternalRaftRequest, who: AuthInfo): AuthApplied | undefined {
-  const { auth } = m.machine;
-  const denied = refuseManager(m, who);
+function applyUser(server: ServerState, r: InternalRaftRequest, who: AuthInfo): AuthApplied | undefined {
+  const { auth } = server.machine;
+  const denied = refuseManager(server, who);
   if (r.authUserAdd !== undefined) {
     const { name, hashedPassword, options } = r.authUserAdd;
     const refusal = denied ?? auth.addUser(name, hashedPassword, options?.noPassword ?? false);
@@ -93,13 +93,13 @@ function applyUser(m: Parts, r: InternalRaftRequest, who: AuthInfo): AuthApplied
   }
   if (r.authUserDelete !== undefined) {
     const refusal = denied ?? auth.deleteUser(r.authUserDelete.name);
-    if (refusal === undefined) m.tokens.forget(r.authUserDelete.name);
+    if (refusal === undefined) server.tokens.forget(r.authUserDelete.name);
     return change('user-delete', AuthService.UserDelete, EMPTY, refusal);
   }
   if (r.authUserChangePassword !== undefined) {
     const { name, hashedPassword } = r.authUserChangePassword;
     const refusal = denied ?? auth.changePassword(name, hashedPassword);
-    if (refusal === undefined) m.tokens.forget(name);
+    if (refusal === undefined) server.tokens.forget(name);
     return change('user-passwd', AuthService.UserChangePassword, EMPTY, refusal);
   }
   if (r.authUserGrantRole !== undefined) {
@@ -111,17 +111,18 @@ function applyUser(m: Parts, r: InternalRaftRequest, who: AuthInfo): AuthApplied
   return change('user-revoke-role', AuthService.UserRevokeRole, EMPTY, denied ?? auth.revokeRole(name, role));
 }
 
-function applyRole(m: Parts, r: InternalRaftRequest, who: AuthInfo): AuthApplied | undefined {
-  const { auth } = m.machine;
-  const denied = refuseManager(m, who);
+function applyRole(server: ServerState, r: InternalRaftRequest, who: AuthInfo): AuthApplied | undefined {
+  const { auth } = server.machine;
+  const denied = refuseManager(server, who);
   if (r.authRoleAdd !== undefined) return change('role-add', AuthService.RoleAdd, EMPTY, denied ?? auth.addRole(r.authRoleAdd.name));
   if (r.authRoleDelete !== undefined)
     return change('role-delete', AuthService.RoleDelete, EMPTY, denied ?? auth.deleteRole(r.authRoleDelete.role));
   if (r.authRoleGrantPermission !== undefined) {
     const { name, perm } = r.authRoleGrantPermission;
     // 3.4 looks for the role first, and falls over a missing permission; 3.5 looks at the permission first.
-    const isUnknown = versionRules(m.config).findsRoleFirst && auth.permissionsOf(name) === undefined;
-    const isEmpty = perm !== undefined && versionRules(m.config).refusesEmptyPermissions && !isPermissionRange(perm.key, perm.rangeEnd);
+    const isUnknown = versionRules(server.config).findsRoleFirst && auth.permissionsOf(name) === undefined;
+    const isEmpty =
+      perm !== undefined && versionRules(server.config).refusesEmptyPermissions && !isPermissionRange(perm.key, perm.rangeEnd);
     const refusal = denied ?? (isUnknown ? ERRORS.RoleNotFound : isEmpty ? ERRORS.InvalidAuthMgmt : auth.grantPermission(name, perm));
     return change('role-grant-permission', AuthService.RoleGrantPermission, EMPTY, refusal);
   }

@@ -6,24 +6,24 @@ import type { Bytes } from '#base/bytes.ts';
 import { createPrng } from '#base/prng.ts';
 import { fail } from '#etcd/server/answers/answer.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { proposeCall } from '#etcd/server/proposals/propose.ts';
 
 const TOKEN_LETTERS = 16;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
 /** A linearizable read later: whether the password is right, by users and revision that are not old. */
-export function authenticate(m: Parts, call: OpenCall, body: Bytes, cause: EventId): void {
+export function authenticate(server: ServerState, call: OpenCall, body: Bytes, cause: EventId): void {
   const { name, password } = AuthenticateRequest.decode(body);
-  const refusal = m.machine.auth.checkPassword(name, password);
+  const refusal = server.machine.auth.checkPassword(name, password);
   if (refusal !== undefined) {
-    fail(m, call.id, refusal, cause);
+    fail(server, call.id, refusal, cause);
     return;
   }
   const random = createPrng(
-    m.config.seed,
-    `token/${m.config.name}/${m.info.incarnation}/${m.machine.appliedIndex}/${call.id.client}/${call.id.call}`,
+    server.config.seed,
+    `token/${server.config.name}/${server.info.incarnation}/${server.machine.appliedIndex}/${call.id.client}/${call.id.call}`,
   );
   const simpleToken = Array.from({ length: TOKEN_LETTERS }, () => LETTERS[random.nextBelow(LETTERS.length)] ?? 'a').join('');
-  proposeCall(m, call.id, { authenticate: { name, password: '', simpleToken } }, cause);
+  proposeCall(server, call.id, { authenticate: { name, password: '', simpleToken } }, cause);
 }

@@ -10,35 +10,35 @@ import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { type EventId, simTime } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
-import { isLeader, type Parts } from '#etcd/server/state/parts.ts';
+import { isLeader, type ServerState } from '#etcd/server/state/parts.ts';
 import { register } from '#etcd/server/proposals/propose.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 
 /** Looks whether something is to be compacted, if it is time. */
-export function onAutoCompaction(m: Parts, cause: EventId): void {
-  const { compactor } = m;
-  const { now } = m.out;
+export function onAutoCompaction(server: ServerState, cause: EventId): void {
+  const { compactor } = server;
+  const { now } = server.out;
   if (compactor.at === 0 || now < compactor.at) return;
-  const { autoCompaction: settings } = settingsOf(m.config);
+  const { autoCompaction: settings } = settingsOf(server.config);
   compactor.at = simTime(now + pauseOf(settings));
-  const revision = m.machine.kv.currentRevision;
+  const revision = server.machine.kv.currentRevision;
   if (settings.mode === 'periodic') {
     const looks = Math.floor(settings.retentionMicros / pauseOf(settings)) + 1;
     const [oldest = revision] = compactor.notes;
     compactor.notes = [...compactor.notes, revision].slice(-looks);
     const interval = compactor.isFirst ? settings.retentionMicros : Math.min(settings.retentionMicros, HOUR_MICROS);
-    if (!isLeader(m) || now - compactor.lastSuccess < interval || oldest === compactor.lastRevision) return;
+    if (!isLeader(server) || now - compactor.lastSuccess < interval || oldest === compactor.lastRevision) return;
     compactor.isFirst = false;
-    compact(m, oldest, cause);
+    compact(server, oldest, cause);
   } else if (settings.mode === 'revision') {
     const target = revision - settings.retentionRevisions;
-    if (isLeader(m) && target > 0 && target !== compactor.lastRevision) compact(m, target, cause);
+    if (isLeader(server) && target > 0 && target !== compactor.lastRevision) compact(server, target, cause);
   }
 }
 
 /** What the log lines of this mode say besides the revision. */
-function fieldsOf(m: Parts, revision: number) {
-  const { autoCompaction: settings } = settingsOf(m.config);
+function fieldsOf(server: ServerState, revision: number) {
+  const { autoCompaction: settings } = settingsOf(server.config);
   const mode =
     settings.mode === 'periodic'
       ? { 'compact-period': goDuration(settings.retentionMicros) }
@@ -46,29 +46,29 @@ function fieldsOf(m: Parts, revision: number) {
   return { revision, ...mode };
 }
 
-const isPeriodic = (m: Parts): boolean => settingsOf(m.config).autoCompaction.mode === 'periodic';
+const isPeriodic = (server: ServerState): boolean => settingsOf(server.config).autoCompaction.mode === 'periodic';
 
-function compact(m: Parts, revision: number, cause: EventId): void {
-  const event = m.out.log(isPeriodic(m) ? 'periodic-starting' : 'revision-starting', fieldsOf(m, revision), cause);
-  m.compactor.asked = revision;
-  m.compactor.askedAt = m.out.now;
-  const id = m.ids.next();
+function compact(server: ServerState, revision: number, cause: EventId): void {
+  const event = server.out.log(isPeriodic(server) ? 'periodic-starting' : 'revision-starting', fieldsOf(server, revision), cause);
+  server.compactor.asked = revision;
+  server.compactor.askedAt = server.out.now;
+  const id = server.ids.next();
   const compaction = CompactionRequest.create({ revision: BigInt(revision) });
   // The leader's own request: permissions are not asked, as etcd's compactor calls the server from inside.
   const data = InternalRaftRequest.encode(
     InternalRaftRequest.create({ header: { ID: id, username: '', authRevision: 0n }, compaction }),
   ).finish();
-  register(m, { id, waiter: { type: 'compactor' }, data }, event);
+  register(server, { id, waiter: { type: 'compactor' }, data }, event);
 }
 
 /** Its compaction was applied, refused or given up. @param error undefined: it was applied */
-export function onAutoCompacted(m: Parts, error: Pick<ApiError, 'message'> | undefined, cause: EventId): void {
-  const { compactor } = m;
-  const fields = fieldsOf(m, compactor.asked);
+export function onAutoCompacted(server: ServerState, error: Pick<ApiError, 'message'> | undefined, cause: EventId): void {
+  const { compactor } = server;
+  const fields = fieldsOf(server, compactor.asked);
   if (error === undefined || error.message === ERRORS.Compacted.message) {
     compactor.lastRevision = compactor.asked;
-    compactor.lastSuccess = m.out.now;
-    const took = goDuration(m.out.now - compactor.askedAt);
-    m.out.log(isPeriodic(m) ? 'periodic-completed' : 'revision-completed', { ...fields, took }, cause);
-  } else m.out.log(isPeriodic(m) ? 'periodic-failed' : 'revision-failed', { ...fields, error: error.message }, cause);
+    compactor.lastSuccess = server.out.now;
+    const took = goDuration(server.out.now - compactor.askedAt);
+    server.out.log(isPeriodic(server) ? 'periodic-completed' : 'revision-completed', { ...fields, took }, cause);
+  } else server.out.log(isPeriodic(server) ? 'periodic-failed' : 'revision-failed', { ...fields, error: error.message }, cause);
 }

@@ -10,7 +10,7 @@ import { hashedMetaPairs, otherBuckets } from '#etcd/server/backend/buckets.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { Alarm } from '#etcd/server/state/alarms.ts';
 import { toApiError } from '#etcd/server/answers/kv-messages.ts';
-import { coreOf, serverVersion, storageVersion, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, serverVersion, storageVersion, type ServerState } from '#etcd/server/state/parts.ts';
 import { quotaOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { HashKvResult } from '#etcd/mvcc/hash.ts';
@@ -29,79 +29,84 @@ export const alarmName = (type: number): string => (type === AlarmType.NONE ? 'N
 export const alarmText = ({ memberId, type }: Alarm): string =>
   `${memberId === 0n ? '' : `memberID:${memberId} `}${type === AlarmType.NONE ? '' : `alarm:${alarmName(type)} `}`;
 
-export function status(m: Parts, call: OpenCall): void {
-  const core = coreOf(m);
-  const { kv, alarms } = m.machine;
-  const { total, inUse } = dbSizeOf(m);
+export function status(server: ServerState, call: OpenCall): void {
+  const core = coreOf(server);
+  const { kv, alarms } = server.machine;
+  const { total, inUse } = dbSizeOf(server);
   const errors = core.lead === NO_NODE ? [ERRORS.NoLeader.message] : [];
   for (const alarm of alarms.list()) errors.push(alarmText(alarm));
   answer(
-    m,
+    server,
     call.id,
     MaintenanceService.Status,
     {
-      header: { clusterId: m.clusterId, memberId: m.self, revision: BigInt(kv.currentRevision), raftTerm: BigInt(m.machine.appliedTerm) },
-      version: serverVersion(m),
+      header: {
+        clusterId: server.clusterId,
+        memberId: server.self,
+        revision: BigInt(kv.currentRevision),
+        raftTerm: BigInt(server.machine.appliedTerm),
+      },
+      version: serverVersion(server),
       dbSize: BigInt(total),
       leader: core.lead,
-      raftIndex: BigInt(m.loop.knownCommit),
-      raftTerm: BigInt(m.machine.appliedTerm),
-      raftAppliedIndex: BigInt(m.machine.appliedIndex),
+      raftIndex: BigInt(server.loop.knownCommit),
+      raftTerm: BigInt(server.machine.appliedTerm),
+      raftAppliedIndex: BigInt(server.machine.appliedIndex),
       errors,
       dbSizeInUse: BigInt(inUse),
-      isLearner: m.machine.cluster.get(m.self)?.isLearner ?? false,
-      ...storageFields(m),
+      isLearner: server.machine.cluster.get(server.self)?.isLearner ?? false,
+      ...storageFields(server),
     },
     call.event,
   );
 }
 
 /** What 3.6 tells besides. */
-function storageFields(m: Parts): Pick<StatusResponse, 'storageVersion' | 'dbSizeQuota' | 'downgradeInfo'> {
-  if (!versionRules(m.config).hasStorageVersion) return { storageVersion: '', dbSizeQuota: 0n, downgradeInfo: undefined };
-  const { downgradeTo } = m.machine.cluster;
+function storageFields(server: ServerState): Pick<StatusResponse, 'storageVersion' | 'dbSizeQuota' | 'downgradeInfo'> {
+  if (!versionRules(server.config).hasStorageVersion) return { storageVersion: '', dbSizeQuota: 0n, downgradeInfo: undefined };
+  const { downgradeTo } = server.machine.cluster;
   return {
-    storageVersion: storageVersion(m) ?? '',
-    dbSizeQuota: m.config.quotaBackendBytes < 0 ? 0n : BigInt(quotaOf(m.config)),
+    storageVersion: storageVersion(server) ?? '',
+    dbSizeQuota: server.config.quotaBackendBytes < 0 ? 0n : BigInt(quotaOf(server.config)),
     downgradeInfo: { enabled: downgradeTo !== undefined, targetVersion: downgradeTo ?? '' },
   };
 }
 
 /** Bytes of the modelled database file, and of its live pages. */
-export function dbSizeOf(m: Parts): { readonly total: number; readonly inUse: number } {
-  const { size } = m.machine.kv;
+export function dbSizeOf(server: ServerState): { readonly total: number; readonly inUse: number } {
+  const { size } = server.machine.kv;
   return { total: size.bytes, inUse: size.bytesInUse };
 }
 
 /** What a compaction at that revision has made of it is told as it was, though some of that is gone now. */
-export function hashAt(m: Parts, revision: number): Pick<HashKvResult, 'type' | 'hash' | 'compactRevision'> | MvccError {
-  const stored = m.checks.hashes.findLast((one) => one.revision === revision);
-  return stored === undefined ? m.machine.kv.hashKv(revision) : { type: 'hash', ...stored };
+export function hashAt(server: ServerState, revision: number): Pick<HashKvResult, 'type' | 'hash' | 'compactRevision'> | MvccError {
+  const stored = server.checks.hashes.findLast((one) => one.revision === revision);
+  return stored === undefined ? server.machine.kv.hashKv(revision) : { type: 'hash', ...stored };
 }
 
-export function hashKv(m: Parts, call: OpenCall, body: Bytes): void {
+export function hashKv(server: ServerState, call: OpenCall, body: Bytes): void {
   const revision = Number(HashKVRequest.decode(body).revision);
-  const result = hashAt(m, revision);
+  const result = hashAt(server, revision);
   if (result.type !== 'hash') {
-    fail(m, call.id, toApiError(result), call.event);
+    fail(server, call.id, toApiError(result), call.event);
     return;
   }
   answer(
-    m,
+    server,
     call.id,
     MaintenanceService.HashKV,
     {
       header: undefined,
       hash: result.hash,
       compactRevision: BigInt(result.compactRevision),
-      hashRevision: versionRules(m.config).hasStorageVersion ? BigInt(revision || m.machine.kv.currentRevision) : 0n,
+      hashRevision: versionRules(server.config).hasStorageVersion ? BigInt(revision || server.machine.kv.currentRevision) : 0n,
     },
     call.event,
   );
 }
 
-export function hashBackend(m: Parts, call: OpenCall): void {
-  const isNewer = versionRules(m.config).backendHasRaftState;
-  const hash = m.machine.kv.hashBackend(otherBuckets(m.machine, isNewer), hashedMetaPairs(m.machine, isNewer));
-  answer(m, call.id, MaintenanceService.Hash, { header: undefined, hash }, call.event);
+export function hashBackend(server: ServerState, call: OpenCall): void {
+  const isNewer = versionRules(server.config).backendHasRaftState;
+  const hash = server.machine.kv.hashBackend(otherBuckets(server.machine, isNewer), hashedMetaPairs(server.machine, isNewer));
+  answer(server, call.id, MaintenanceService.Hash, { header: undefined, hash }, call.event);
 }

@@ -11,7 +11,7 @@ import { AlarmRequest, AlarmRequest_AlarmAction, AlarmType, type PutRequest, typ
 import type { EventId } from '#base/brand.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { dbSizeOf } from '#etcd/server/backend/maintenance.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 import { proposeOwn, type RequestBody } from '#etcd/server/proposals/propose.ts';
 
@@ -29,39 +29,39 @@ const costOfTxn = (r: TxnRequest, countsNested: boolean): number => {
   return Math.max(costOfOps(r.success), costOfOps(r.failure));
 };
 
-function costOf(m: Parts, body: RequestBody): number {
+function costOf(server: ServerState, body: RequestBody): number {
   if (body.put !== undefined) return costOfPut(body.put);
-  if (body.txn !== undefined) return costOfTxn(body.txn, versionRules(m.config).countsNestedPuts);
+  if (body.txn !== undefined) return costOfTxn(body.txn, versionRules(server.config).countsNestedPuts);
   return body.leaseGrant === undefined ? 0 : LEASE_COST_BYTES;
 }
 
 /** Whether the database with a request would reach the quota. */
-export function isOverQuota(m: Parts, body: RequestBody): boolean {
-  const cost = costOf(m, body);
-  return cost > 0 && dbSizeOf(m).total + cost >= quotaOf(m.config);
+export function isOverQuota(server: ServerState, body: RequestBody): boolean {
+  const cost = costOf(server, body);
+  return cost > 0 && dbSizeOf(server).total + cost >= quotaOf(server.config);
 }
 
 /** Refuses a request that would go over the quota. @returns true if it did */
-export function refuseOverQuota(m: Parts, call: OpenCall, body: RequestBody): boolean {
-  if (!isOverQuota(m, body)) return false;
-  raiseNoSpace(m, { type: 'call', call: call.id }, call.event);
+export function refuseOverQuota(server: ServerState, call: OpenCall, body: RequestBody): boolean {
+  if (!isOverQuota(server, body)) return false;
+  raiseNoSpace(server, { type: 'call', call: call.id }, call.event);
   return true;
 }
 
 /** A write that was applied took more than there was: the first member to see it raises the alarm. */
-export function onAppliedOverQuota(m: Parts, waiter: Waiter, cause: EventId): void {
-  const fields = { 'quota-size-bytes': quotaOf(m.config), 'in-use-size-bytes': dbSizeOf(m).total };
-  raiseNoSpace(m, waiter, m.out.log('quota-exceeded', fields, cause));
+export function onAppliedOverQuota(server: ServerState, waiter: Waiter, cause: EventId): void {
+  const fields = { 'quota-size-bytes': quotaOf(server.config), 'in-use-size-bytes': dbSizeOf(server).total };
+  raiseNoSpace(server, waiter, server.out.log('quota-exceeded', fields, cause));
 }
 
 /**
  * Raised again by every request, as etcd does: each takes an entry.
  * @param waiter hears that there is no space once the alarm is in force
  */
-const raiseNoSpace = (m: Parts, waiter: Waiter, cause: EventId): void =>
+const raiseNoSpace = (server: ServerState, waiter: Waiter, cause: EventId): void =>
   proposeOwn(
-    m,
-    { alarm: AlarmRequest.create({ action: AlarmRequest_AlarmAction.ACTIVATE, memberID: m.self, alarm: AlarmType.NOSPACE }) },
+    server,
+    { alarm: AlarmRequest.create({ action: AlarmRequest_AlarmAction.ACTIVATE, memberID: server.self, alarm: AlarmType.NOSPACE }) },
     cause,
     waiter,
   );

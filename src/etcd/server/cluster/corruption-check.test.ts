@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { AlarmType } from '#etcd/api/gen/rpc.ts';
 import { KVService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { utf8 } from '#base/bytes.ts';
-import { decodePlain, type Plain } from '#base/plain.ts';
+import { decodePlain, type Serializable } from '#base/plain.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
@@ -11,7 +11,7 @@ const SECOND = 1000 * MS;
 const PERIODIC = { settings: { corruptCheckMicros: 10 * SECOND } };
 const INITIAL = { settings: { initialCorruptCheck: true } };
 
-const lines = (c: TestCluster, message: string): readonly Plain[] =>
+const lines = (c: TestCluster, message: string): readonly Serializable[] =>
   c.trace
     .flatMap((block) => decodeTrace(block))
     .flatMap((event) => (event.type === 'log' && event.message === message ? [decodePlain(event.fields)] : []));

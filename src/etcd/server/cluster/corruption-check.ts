@@ -16,81 +16,87 @@ import { type CheckMessage, sendCheck } from '#etcd/server/cluster/corruption-me
 import { type CheckAnswer, type CheckRound, CorruptionChecks } from '#etcd/server/state/corruption.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { beginCompactionCheck, hasCompactionCheck, judgeCompaction } from '#etcd/server/cluster/compaction-check.ts';
-import { isLeader, requestTimeoutMicros, type Parts } from '#etcd/server/state/parts.ts';
+import { isLeader, requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 
 /**
  * What a new member's checks are.
  * @param isKnown whether it was started before: one that is new has nothing to compare
  */
-export function freshChecks(m: Pick<Parts, 'config' | 'out'>, isKnown: boolean): CorruptionChecks {
-  const { initialCorruptCheck, corruptCheckMicros } = settingsOf(m.config);
+export function freshChecks(server: Pick<ServerState, 'config' | 'out'>, isKnown: boolean): CorruptionChecks {
+  const { initialCorruptCheck, corruptCheckMicros } = settingsOf(server.config);
   const checks = new CorruptionChecks();
   checks.isInitialDue = isKnown && initialCorruptCheck;
-  checks.at = simTime(corruptCheckMicros > 0 ? m.out.now + corruptCheckMicros : 0);
-  checks.compactAt = simTime(hasCompactionCheck(m) ? m.out.now + settingsOf(m.config).compactHashCheckMicros : 0);
+  checks.at = simTime(corruptCheckMicros > 0 ? server.out.now + corruptCheckMicros : 0);
+  checks.compactAt = simTime(hasCompactionCheck(server) ? server.out.now + settingsOf(server.config).compactHashCheckMicros : 0);
   return checks;
 }
 
 /** Whether the member compares itself with its peers and takes no part yet. */
-export const isBeforeStart = ({ checks }: Parts): boolean => checks.round?.kind === 'initial';
+export const isBeforeStart = ({ checks }: ServerState): boolean => checks.round?.kind === 'initial';
 
 /** A started member has applied what it knew to be committed: the check before its start begins, if it is wanted. */
-export function beginInitialCheck(m: Parts): void {
-  const { corruptCheckMicros } = settingsOf(m.config);
-  if (m.checks.isInitialDue) {
-    m.checks.isInitialDue = false;
-    const timeout = goDuration(requestTimeoutMicros(m));
-    begin(m, 'initial', m.out.log('check-starting', { 'local-member-id': formatId(m.self), timeout }));
-    concludeCheck(m);
+export function beginInitialCheck(server: ServerState): void {
+  const { corruptCheckMicros } = settingsOf(server.config);
+  if (server.checks.isInitialDue) {
+    server.checks.isInitialDue = false;
+    const timeout = goDuration(requestTimeoutMicros(server));
+    begin(server, 'initial', server.out.log('check-starting', { 'local-member-id': formatId(server.self), timeout }));
+    concludeCheck(server);
   }
-  if (corruptCheckMicros > 0) m.out.log('check-enabled', { 'local-member-id': formatId(m.self), interval: goDuration(corruptCheckMicros) });
+  if (corruptCheckMicros > 0)
+    server.out.log('check-enabled', { 'local-member-id': formatId(server.self), interval: goDuration(corruptCheckMicros) });
 }
 
 /** Begins the leader's check when it is time, and gives up waiting for answers. */
-export function onCheckTimers(m: Parts): void {
-  const { checks, out } = m;
+export function onCheckTimers(server: ServerState): void {
+  const { checks, out } = server;
   if (checks.round !== undefined) {
-    if (out.now >= checks.round.deadline) concludeCheck(m);
+    if (out.now >= checks.round.deadline) concludeCheck(server);
     return;
   }
   if (checks.compactAt !== 0 && out.now >= checks.compactAt) {
-    checks.compactAt = simTime(out.now + settingsOf(m.config).compactHashCheckMicros);
-    if (isLeader(m)) return beginCompactionCheck(m);
+    checks.compactAt = simTime(out.now + settingsOf(server.config).compactHashCheckMicros);
+    if (isLeader(server)) return beginCompactionCheck(server);
   }
   if (checks.at === 0 || out.now < checks.at) return;
-  checks.at = simTime(out.now + settingsOf(m.config).corruptCheckMicros);
-  if (isLeader(m) && !m.machine.kv.isCompacting) begin(m, 'periodic', out.cause);
+  checks.at = simTime(out.now + settingsOf(server.config).corruptCheckMicros);
+  if (isLeader(server) && !server.machine.kv.isCompacting) begin(server, 'periodic', out.cause);
 }
 
-function begin(m: Parts, kind: CheckRound['kind'], cause: EventId): void {
-  const own = m.machine.kv.hashKv(0);
+function begin(server: ServerState, kind: CheckRound['kind'], cause: EventId): void {
+  const own = server.machine.kv.hashKv(0);
   if (own.type !== 'hash') return;
   const { hash, compactRevision, hashRevision } = own;
-  askPeers(m, kind, { hash, compactRevision, revision: hashRevision }, cause);
+  askPeers(server, kind, { hash, compactRevision, revision: hashRevision }, cause);
 }
 
 /** A peer asks, or has answered. */
-export function onCheckMessage(m: Parts, message: CheckMessage, cause: EventId): void {
+export function onCheckMessage(server: ServerState, message: CheckMessage, cause: EventId): void {
   if (message.type === 'question') {
     // A member that has not started does not answer anybody.
-    if (!isBeforeStart(m))
-      sendCheck(m, message.from, { type: 'answer', from: m.self, since: message.since, ...answerOf(m, message.revision) }, cause);
+    if (!isBeforeStart(server))
+      sendCheck(
+        server,
+        message.from,
+        { type: 'answer', from: server.self, since: message.since, ...answerOf(server, message.revision) },
+        cause,
+      );
     return;
   }
-  const { round } = m.checks;
+  const { round } = server.checks;
   if (round?.since !== message.since || !round.waitsFor.includes(message.from)) return;
-  m.checks.round = { ...round, waitsFor: round.waitsFor.filter((id) => id !== message.from), answers: [...round.answers, message] };
+  server.checks.round = { ...round, waitsFor: round.waitsFor.filter((id) => id !== message.from), answers: [...round.answers, message] };
 }
 
 /** A peer cannot be reached: nobody waits for it. */
-export function onSilentPeer({ checks }: Parts, peer: NodeId): void {
+export function onSilentPeer({ checks }: ServerState, peer: NodeId): void {
   if (checks.round !== undefined) checks.round = { ...checks.round, waitsFor: checks.round.waitsFor.filter((id) => id !== peer) };
 }
 
-function answerOf(m: Parts, at: number): Omit<CheckAnswer, 'type' | 'from' | 'since'> {
-  const { kv, appliedIndex: applied } = m.machine;
-  const stored = m.checks.hashes.findLast((one) => one.revision === at);
+function answerOf(server: ServerState, at: number): Omit<CheckAnswer, 'type' | 'from' | 'since'> {
+  const { kv, appliedIndex: applied } = server.machine;
+  const stored = server.checks.hashes.findLast((one) => one.revision === at);
   if (stored !== undefined)
     return { outcome: 'hash', hash: stored.hash, revision: kv.currentRevision, compactRevision: stored.compactRevision, applied };
   const result = kv.hashKv(at);
@@ -100,39 +106,39 @@ function answerOf(m: Parts, at: number): Omit<CheckAnswer, 'type' | 'from' | 'si
 }
 
 /** Judges a round that has its answers. Called at the end of each step. */
-export function concludeCheck(m: Parts): void {
-  const { round } = m.checks;
+export function concludeCheck(server: ServerState): void {
+  const { round } = server.checks;
   if (round === undefined) return;
-  const isLate = m.out.now >= round.deadline;
+  const isLate = server.out.now >= round.deadline;
   if (round.waitsFor.length > 0 && !isLate) return;
   if (round.kind === 'initial') {
-    m.checks.round = undefined;
-    judgeStart(m, round);
+    server.checks.round = undefined;
+    judgeStart(server, round);
     return;
   }
-  if (!isLeader(m)) {
-    m.checks.round = undefined;
+  if (!isLeader(server)) {
+    server.checks.round = undefined;
     return;
   }
   if (round.kind === 'compaction') {
-    m.checks.round = undefined;
-    judgeCompaction(m, round);
+    server.checks.round = undefined;
+    judgeCompaction(server, round);
     return;
   }
   const needed = Math.max(0, ...round.answers.map(({ applied }) => applied));
-  if (m.machine.appliedIndex < needed && !isLate) return;
-  m.checks.round = undefined;
-  m.checks.at = simTime(m.out.now + settingsOf(m.config).corruptCheckMicros);
-  if (m.machine.appliedIndex < needed) m.out.log('check-failed', { error: ERRORS.Timeout.message });
-  else judgePeers(m, round);
+  if (server.machine.appliedIndex < needed && !isLate) return;
+  server.checks.round = undefined;
+  server.checks.at = simTime(server.out.now + settingsOf(server.config).corruptCheckMicros);
+  if (server.machine.appliedIndex < needed) server.out.log('check-failed', { error: ERRORS.Timeout.message });
+  else judgePeers(server, round);
 }
 
 /** CheckInitialHashKV: a hash that differs at the same compacted revision ends the member. */
-function judgeStart(m: Parts, { own, answers }: CheckRound): void {
+function judgeStart(server: ServerState, { own, answers }: CheckRound): void {
   let mismatches = 0;
   for (const { from, outcome, hash, revision, compactRevision } of answers) {
     const fields = {
-      'local-member-id': formatId(m.self),
+      'local-member-id': formatId(server.self),
       'local-member-revision': own.revision,
       'local-member-compact-revision': own.compactRevision,
       'local-member-hash': own.hash,
@@ -141,38 +147,38 @@ function judgeStart(m: Parts, { own, answers }: CheckRound): void {
       'remote-peer-compact-revision': compactRevision,
       'remote-peer-hash': hash,
     };
-    if (outcome === 'future') m.out.log('check-slow-peer', { ...fields, error: ERRORS.FutureRev.message });
-    else if (outcome === 'compacted') m.out.log('check-behind', { ...fields, error: ERRORS.Compacted.message });
+    if (outcome === 'future') server.out.log('check-slow-peer', { ...fields, error: ERRORS.FutureRev.message });
+    else if (outcome === 'compacted') server.out.log('check-behind', { ...fields, error: ERRORS.Compacted.message });
     else if (hash === own.hash) continue;
-    else if (compactRevision !== own.compactRevision) m.out.log('check-other-compaction', fields);
-    else if (outcome === 'hash' && !m.machine.kv.isCompacting) {
-      m.out.log('check-other-hash', fields);
+    else if (compactRevision !== own.compactRevision) server.out.log('check-other-compaction', fields);
+    else if (outcome === 'hash' && !server.machine.kv.isCompacting) {
+      server.out.log('check-other-hash', fields);
       mismatches++;
     }
   }
   if (mismatches === 0) {
-    m.out.log('check-passed', { 'local-member-id': formatId(m.self) });
+    server.out.log('check-passed', { 'local-member-id': formatId(server.self) });
     return;
   }
-  const message = `${formatId(m.self)} found data inconsistency with peers`;
-  for (const line of ['check-start-failed', 'failed-to-start', 'start-failed'] as const) m.out.log(line, { error: message });
-  m.halt = { type: 'start', message, event: m.out.cause };
+  const message = `${formatId(server.self)} found data inconsistency with peers`;
+  for (const line of ['check-start-failed', 'failed-to-start', 'start-failed'] as const) server.out.log(line, { error: message });
+  server.halt = { type: 'start', message, event: server.out.cause };
 }
 
 /** checkHashKV: the first member that differs gets the alarm. */
-function judgePeers(m: Parts, { own, answers }: CheckRound): void {
-  const now = m.machine.kv.hashKv(0);
+function judgePeers(server: ServerState, { own, answers }: CheckRound): void {
+  const now = server.machine.kv.hashKv(0);
   if (now.type !== 'hash') return;
   const suspects: { readonly id: NodeId; readonly event: EventId }[] = [];
   if (
     now.hash !== own.hash &&
     now.currentRevision === own.revision &&
     now.compactRevision === own.compactRevision &&
-    !m.machine.kv.isCompacting
+    !server.machine.kv.isCompacting
   )
     suspects.push({
-      id: m.self,
-      event: m.out.log('check-own-hash', {
+      id: server.self,
+      event: server.out.log('check-own-hash', {
         'revision-1': own.revision,
         'compact-revision-1': own.compactRevision,
         'hash-1': own.hash,
@@ -187,12 +193,12 @@ function judgePeers(m: Parts, { own, answers }: CheckRound): void {
     if (revision > now.currentRevision)
       suspects.push({
         id: from,
-        event: m.out.log('check-revision', { 'leader-revision': now.currentRevision, 'follower-revision': revision, ...who }),
+        event: server.out.log('check-revision', { 'leader-revision': now.currentRevision, 'follower-revision': revision, ...who }),
       });
     if (compactRevision > now.compactRevision)
       suspects.push({
         id: from,
-        event: m.out.log('check-compaction', {
+        event: server.out.log('check-compaction', {
           'leader-compact-revision': now.compactRevision,
           'follower-compact-revision': compactRevision,
           ...who,
@@ -201,7 +207,7 @@ function judgePeers(m: Parts, { own, answers }: CheckRound): void {
     if (compactRevision === own.compactRevision && hash !== own.hash)
       suspects.push({
         id: from,
-        event: m.out.log('check-hash', {
+        event: server.out.log('check-hash', {
           'leader-compact-revision': own.compactRevision,
           'leader-hash': own.hash,
           'follower-compact-revision': compactRevision,
@@ -211,6 +217,6 @@ function judgePeers(m: Parts, { own, answers }: CheckRound): void {
       });
   }
   const [first] = suspects;
-  if (first !== undefined) raiseCorrupt(m, first.id, first.event);
-  m.out.log('check-finished', { 'number-of-peers-checked': compared.length });
+  if (first !== undefined) raiseCorrupt(server, first.id, first.event);
+  server.out.log('check-finished', { 'number-of-peers-checked': compared.length });
 }

@@ -7,7 +7,7 @@ import type { CheckAnswer, CheckQuestion } from '#etcd/server/state/corruption.t
 import { type EventId, nodeId, type NodeId, simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
-import { coreOf, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
 
 /** First byte of these messages: no Raft message begins with it. */
 export const CHECK_MESSAGE = 0xf3;
@@ -45,11 +45,15 @@ export function decodeCheck(bytes: Bytes): CheckMessage {
   return { type, ...head, outcome, hash: r.varint(), compactRevision: r.varint() - 1, applied: r.varint() };
 }
 
-export function sendCheck(m: Parts, to: NodeId, message: CheckMessage, cause: EventId): void {
+export function sendCheck(server: ServerState, to: NodeId, message: CheckMessage, cause: EventId): void {
   const bytes = encode(message);
   const kind = message.type === 'question' ? 'HashQuestion' : 'HashAnswer';
   const none = { logTerm: 0, index: 0, entries: 0, commit: 0 };
-  const event = m.out.emit('message-sent', { to, message: kind, term: coreOf(m).term, ...none, reject: false, bytes: bytes.length }, cause);
-  m.metrics.sent(to, bytes.length);
-  m.out.send(to, kind, bytes, event);
+  const event = server.out.emit(
+    'message-sent',
+    { to, message: kind, term: coreOf(server).term, ...none, reject: false, bytes: bytes.length },
+    cause,
+  );
+  server.metrics.sent(to, bytes.length);
+  server.out.send(to, kind, bytes, event);
 }

@@ -5,28 +5,33 @@ import { sendCheck } from '#etcd/server/cluster/corruption-message.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { proposeOwn } from '#etcd/server/proposals/propose.ts';
 import type { CheckRound } from '#etcd/server/state/corruption.ts';
-import { requestTimeoutMicros, type Parts } from '#etcd/server/state/parts.ts';
+import { requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
 import { simTime, type EventId, type NodeId } from '#base/brand.ts';
 
-const peersOf = (m: Parts): readonly NodeId[] => m.machine.cluster.list().flatMap(({ id }) => (id === m.self ? [] : [id]));
+const peersOf = (server: ServerState): readonly NodeId[] =>
+  server.machine.cluster.list().flatMap(({ id }) => (id === server.self ? [] : [id]));
 
 /** Begins a round: the hash of every peer at this member's revision is wanted. */
-export function askPeers(m: Parts, kind: CheckRound['kind'], own: CheckRound['own'], cause: EventId): void {
-  const peers = peersOf(m);
-  const { now } = m.out;
-  m.checks.round = {
+export function askPeers(server: ServerState, kind: CheckRound['kind'], own: CheckRound['own'], cause: EventId): void {
+  const peers = peersOf(server);
+  const { now } = server.out;
+  server.checks.round = {
     kind,
     since: now,
-    deadline: simTime(now + requestTimeoutMicros(m)),
+    deadline: simTime(now + requestTimeoutMicros(server)),
     own,
     waitsFor: peers,
     answers: [],
   };
-  for (const to of peers) sendCheck(m, to, { type: 'question', from: m.self, since: now, revision: own.revision }, cause);
+  for (const to of peers) sendCheck(server, to, { type: 'question', from: server.self, since: now, revision: own.revision }, cause);
 }
 
 /** The member that differs has to be found in the log where the alarm does not name it. */
-export function raiseCorrupt(m: Parts, id: NodeId, cause: EventId): void {
-  const memberID = versionRules(m.config).namesCorruptMember ? id : 0n;
-  proposeOwn(m, { alarm: AlarmRequest.create({ action: AlarmRequest_AlarmAction.ACTIVATE, memberID, alarm: AlarmType.CORRUPT }) }, cause);
+export function raiseCorrupt(server: ServerState, id: NodeId, cause: EventId): void {
+  const memberID = versionRules(server.config).namesCorruptMember ? id : 0n;
+  proposeOwn(
+    server,
+    { alarm: AlarmRequest.create({ action: AlarmRequest_AlarmAction.ACTIVATE, memberID, alarm: AlarmType.CORRUPT }) },
+    cause,
+  );
 }

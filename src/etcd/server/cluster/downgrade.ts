@@ -14,7 +14,7 @@ import { shortVersion } from '#etcd/server/cluster/version-monitor.ts';
 import { proposeCall } from '#etcd/server/proposals/propose.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /** A version as `major.minor` or with a patch. */
@@ -23,36 +23,36 @@ function parseVersion(text: string): { readonly major: number; readonly minor: n
   return match === null ? undefined : { major: Number(match[1]), minor: Number(match[2]) };
 }
 
-export function downgrade(m: Parts, call: OpenCall, body: Bytes): void {
-  const { hasNewMethods, downgrades } = versionRules(m.config);
-  if (!hasNewMethods) return fail(m, call.id, unimplemented(call.method), call.event);
+export function downgrade(server: ServerState, call: OpenCall, body: Bytes): void {
+  const { hasNewMethods, downgrades } = versionRules(server.config);
+  if (!hasNewMethods) return fail(server, call.id, unimplemented(call.method), call.event);
   const { action, version } = DowngradeRequest.decode(body);
-  const { cluster } = m.machine;
+  const { cluster } = server.machine;
   if (action === DowngradeRequest_DowngradeAction.CANCEL) {
-    if (!downgrades) return fail(m, call.id, ERRORS.NoInflightDowngrade, call.event);
+    if (!downgrades) return fail(server, call.id, ERRORS.NoInflightDowngrade, call.event);
     // Without one, 3.6 says so in its log alone.
-    if (cluster.downgradeTo === undefined) return answerDowngrade(m, call.id, call.event);
-    return proposeCall(m, call.id, { downgradeInfoSet: { enabled: false, ver: '' } }, call.event);
+    if (cluster.downgradeTo === undefined) return answerDowngrade(server, call.id, call.event);
+    return proposeCall(server, call.id, { downgradeInfoSet: { enabled: false, ver: '' } }, call.event);
   }
   const isEnable = action === DowngradeRequest_DowngradeAction.ENABLE;
   if (action !== DowngradeRequest_DowngradeAction.VALIDATE && !isEnable)
-    return fail(m, call.id, { code: Code.Unknown, message: 'etcdserver: unknown method' }, call.event);
-  const refusal = refuse(m, version);
-  if (refusal !== undefined) return fail(m, call.id, refusal, call.event);
+    return fail(server, call.id, { code: Code.Unknown, message: 'etcdserver: unknown method' }, call.event);
+  const refusal = refuse(server, version);
+  if (refusal !== undefined) return fail(server, call.id, refusal, call.event);
   if (isEnable && !downgrades) {
     const message = 'a downgrade is not supported here: no older version can be run';
-    return fail(m, call.id, { code: Code.Unimplemented, message }, call.event);
+    return fail(server, call.id, { code: Code.Unimplemented, message }, call.event);
   }
   if (isEnable) {
     const { major, minor } = parseVersion(version) ?? { major: 0, minor: 0 };
-    return proposeCall(m, call.id, { downgradeInfoSet: { enabled: true, ver: `${major}.${minor}.0` } }, call.event);
+    return proposeCall(server, call.id, { downgradeInfoSet: { enabled: true, ver: `${major}.${minor}.0` } }, call.event);
   }
-  answerDowngrade(m, call.id, call.event);
+  answerDowngrade(server, call.id, call.event);
 }
 
 /** etcd's checks, in its order: the target first. */
-function refuse(m: Parts, version: string): ApiError | undefined {
-  const { cluster } = m.machine;
+function refuse(server: ServerState, version: string): ApiError | undefined {
+  const { cluster } = server.machine;
   const target = parseVersion(version);
   if (target === undefined) return ERRORS.WrongDowngradeVersionFormat;
   const current = cluster.version === undefined ? undefined : parseVersion(cluster.version);
@@ -62,8 +62,8 @@ function refuse(m: Parts, version: string): ApiError | undefined {
 }
 
 /** Says yes, with the version of this moment: it changes later. */
-export function answerDowngrade(m: Parts, id: CallId, cause: EventId): void {
-  const version = m.machine.cluster.version ?? '';
-  const told = versionRules(m.config).downgrades ? shortVersion(version) : version;
-  answer(m, id, MaintenanceService.Downgrade, { header: undefined, version: told }, cause);
+export function answerDowngrade(server: ServerState, id: CallId, cause: EventId): void {
+  const version = server.machine.cluster.version ?? '';
+  const told = versionRules(server.config).downgrades ? shortVersion(version) : version;
+  answer(server, id, MaintenanceService.Downgrade, { header: undefined, version: told }, cause);
 }

@@ -18,95 +18,95 @@ import { answerBare, fail } from '#etcd/server/answers/answer.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { coreOf, isLeader, requestTimeoutMicros, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, isLeader, requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
 
 /** Stands in the place of a call where the process waits to end. */
 const ENDING: CallId = { client: 0, call: 0 };
 
 /** Hands the leadership over; answered when the other is seen to lead. */
-export function moveLeader(m: Parts, call: OpenCall, body: Bytes): void {
+export function moveLeader(server: ServerState, call: OpenCall, body: Bytes): void {
   const target = nodeId(MoveLeaderRequest.decode(body).targetID);
-  if (!isLeader(m)) {
-    fail(m, call.id, ERRORS.NotLeader, call.event);
+  if (!isLeader(server)) {
+    fail(server, call.id, ERRORS.NotLeader, call.event);
     return;
   }
-  const member = m.machine.cluster.get(target);
+  const member = server.machine.cluster.get(target);
   if (member === undefined || member.isLearner) {
-    fail(m, call.id, ERRORS.BadLeaderTransferee, call.event);
+    fail(server, call.id, ERRORS.BadLeaderTransferee, call.event);
     return;
   }
-  const event = logStart(m, target, call.event);
-  const transfer = { call: call.id, target, startedAt: m.out.now, lookAt: nextLook(m) };
-  if (target === m.self) {
-    finish(m, transfer, event);
+  const event = logStart(server, target, call.event);
+  const transfer = { call: call.id, target, startedAt: server.out.now, lookAt: nextLook(server) };
+  if (target === server.self) {
+    finish(server, transfer, event);
     return;
   }
-  m.raft.transferLeader(target);
-  m.transfers.push(transfer);
+  server.raft.transferLeader(target);
+  server.transfers.push(transfer);
 }
 
-const logStart = (m: Parts, target: NodeId, cause: EventId): EventId => {
+const logStart = (server: ServerState, target: NodeId, cause: EventId): EventId => {
   const fields = {
-    'local-member-id': formatId(m.self),
-    'current-leader-member-id': formatId(m.self),
+    'local-member-id': formatId(server.self),
+    'current-leader-member-id': formatId(server.self),
     'transferee-member-id': formatId(target),
   };
-  return m.out.log('transfer-starting', fields, cause);
+  return server.out.log('transfer-starting', fields, cause);
 };
 
 /** The process is to end: at once, or when the leadership is handed over. Asked again, it does not wait any longer. */
-export function onTerminate(m: Parts): void {
-  const isEnding = m.transfers.some(({ call }) => call.client === ENDING.client);
-  const others = m.machine.cluster.list().flatMap(({ id, isLearner }) => (isLearner || id === m.self ? [] : [id]));
-  const target = isLeader(m) && !isEnding ? m.peers.longestConnected(others, m.out.now) : undefined;
-  if (target === undefined) return end(m, m.out.cause);
-  logStart(m, target, m.out.cause);
-  m.raft.transferLeader(target);
-  m.transfers.push({ call: ENDING, target, startedAt: m.out.now, lookAt: nextLook(m) });
+export function onTerminate(server: ServerState): void {
+  const isEnding = server.transfers.some(({ call }) => call.client === ENDING.client);
+  const others = server.machine.cluster.list().flatMap(({ id, isLearner }) => (isLearner || id === server.self ? [] : [id]));
+  const target = isLeader(server) && !isEnding ? server.peers.longestConnected(others, server.out.now) : undefined;
+  if (target === undefined) return end(server, server.out.cause);
+  logStart(server, target, server.out.cause);
+  server.raft.transferLeader(target);
+  server.transfers.push({ call: ENDING, target, startedAt: server.out.now, lookAt: nextLook(server) });
 }
 
-const end = (m: Parts, event: EventId): void => {
-  m.halt = { type: 'terminated', message: 'terminated', event };
+const end = (server: ServerState, event: EventId): void => {
+  server.halt = { type: 'terminated', message: 'terminated', event };
 };
 
 /** Looks at the transfers whose time has come. */
-export function onTransferTimers(m: Parts, cause: EventId): void {
-  if (m.transfers.length === 0) return;
-  for (const [i, transfer] of [...m.transfers.entries()].toReversed()) {
-    const isOver = coreOf(m).lead === transfer.target;
-    if (transfer.lookAt > m.out.now) continue;
+export function onTransferTimers(server: ServerState, cause: EventId): void {
+  if (server.transfers.length === 0) return;
+  for (const [i, transfer] of [...server.transfers.entries()].toReversed()) {
+    const isOver = coreOf(server).lead === transfer.target;
+    if (transfer.lookAt > server.out.now) continue;
     if (transfer.call.client === ENDING.client) {
-      if (isOver) end(m, logEnd(m, transfer, cause));
-      else if (m.out.now >= transfer.startedAt + requestTimeoutMicros(m)) end(m, cause);
-      else m.transfers[i] = { ...transfer, lookAt: nextLook(m) };
+      if (isOver) end(server, logEnd(server, transfer, cause));
+      else if (server.out.now >= transfer.startedAt + requestTimeoutMicros(server)) end(server, cause);
+      else server.transfers[i] = { ...transfer, lookAt: nextLook(server) };
       continue;
     }
-    if (isOver || m.calls.get(transfer.call) === undefined) m.transfers.splice(i, 1);
-    else m.transfers[i] = { ...transfer, lookAt: nextLook(m) };
-    if (isOver) finish(m, transfer, cause);
+    if (isOver || server.calls.get(transfer.call) === undefined) server.transfers.splice(i, 1);
+    else server.transfers[i] = { ...transfer, lookAt: nextLook(server) };
+    if (isOver) finish(server, transfer, cause);
   }
 }
 
 /** When the first transfer is to be looked at; undefined if there is none. */
-export const nextTransferTimer = (m: Parts): SimTime | undefined =>
-  m.transfers.length === 0 ? undefined : simTime(Math.min(...m.transfers.map(({ lookAt }) => lookAt)));
+export const nextTransferTimer = (server: ServerState): SimTime | undefined =>
+  server.transfers.length === 0 ? undefined : simTime(Math.min(...server.transfers.map(({ lookAt }) => lookAt)));
 
-const nextLook = (m: Parts): SimTime => simTime(m.out.now + m.config.heartbeatMicros);
+const nextLook = (server: ServerState): SimTime => simTime(server.out.now + server.config.heartbeatMicros);
 
-function logEnd(m: Parts, { target, startedAt }: LeaderTransfer, cause: EventId): EventId {
+function logEnd(server: ServerState, { target, startedAt }: LeaderTransfer, cause: EventId): EventId {
   const fields = {
-    'local-member-id': formatId(m.self),
-    'old-leader-member-id': formatId(m.self),
+    'local-member-id': formatId(server.self),
+    'old-leader-member-id': formatId(server.self),
     'new-leader-member-id': formatId(target),
-    took: goDuration(m.out.now - startedAt),
+    took: goDuration(server.out.now - startedAt),
   };
-  return m.out.log('transfer-finished', fields, cause);
+  return server.out.log('transfer-finished', fields, cause);
 }
 
-function finish(m: Parts, transfer: LeaderTransfer, cause: EventId): void {
+function finish(server: ServerState, transfer: LeaderTransfer, cause: EventId): void {
   const { call } = transfer;
-  if (m.calls.get(call) === undefined) return;
-  answerBare(m, call, MaintenanceService.MoveLeader, { header: undefined }, logEnd(m, transfer, cause));
+  if (server.calls.get(call) === undefined) return;
+  answerBare(server, call, MaintenanceService.MoveLeader, { header: undefined }, logEnd(server, transfer, cause));
 }
 
 export function writeTransfer(w: Writer, { call, target, startedAt, lookAt }: LeaderTransfer): void {

@@ -2,10 +2,10 @@
 
 import { NO_NODE, simTime, type EventId, type NodeId } from '#base/brand.ts';
 import type { SoftState } from '#etcd/raft/state.ts';
-import { breaks } from '#etcd/server/contract/broken-rules.ts';
+import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { askAnew } from '#etcd/server/lease/forwarding.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { coreOf, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
 import { askNewLeader } from '#etcd/server/cluster/promotion.ts';
 import { askAgain, onLeaderChangedForReads } from '#etcd/server/kv/read-index.ts';
 import { momentOf } from '#etcd/server/contract/time-of-day.ts';
@@ -13,43 +13,43 @@ import { checkVersion } from '#etcd/server/cluster/version-monitor.ts';
 import { LEASE_CHECK_MICROS } from '#etcd/lease/lessor.ts';
 
 /** The core's role or leader changed. */
-export function onSoftState(m: Parts, soft: SoftState, cause: EventId): void {
-  const before = m.loop.knownLead;
+export function onSoftState(server: ServerState, soft: SoftState, cause: EventId): void {
+  const before = server.loop.knownLead;
   const isNewLeader = soft.lead !== NO_NODE && soft.lead !== before;
-  m.loop.knownLead = soft.lead;
-  if (isNewLeader) m.v2Stats.leaderSince = momentOf(m.out);
-  if (soft.lead === NO_NODE && before !== NO_NODE) m.loop.leaderLostAt = m.out.now;
-  if (soft.lead !== before) logLeader(m, before, soft.lead, cause);
+  server.loop.knownLead = soft.lead;
+  if (isNewLeader) server.v2Stats.leaderSince = momentOf(server.out);
+  if (soft.lead === NO_NODE && before !== NO_NODE) server.loop.leaderLostAt = server.out.now;
+  if (soft.lead !== before) logLeader(server, before, soft.lead, cause);
   if (soft.role !== 'leader') {
-    m.machine.lessor.demote();
-    m.loop.leaseCheckAt = simTime(0);
-    m.peers.forgetBeats();
+    server.machine.lessor.demote();
+    server.loop.leaseCheckAt = simTime(0);
+    server.peers.forgetBeats();
   } else if (isNewLeader) {
-    m.loop.electedAt = m.out.now;
+    server.loop.electedAt = server.out.now;
   }
-  if (isNewLeader) m.loop.leaderChanges++;
-  if (isNewLeader) onLeaderChangedForReads(m, cause);
-  if (isNewLeader) askAnew(m);
-  if (isNewLeader) askNewLeader(m, cause);
+  if (isNewLeader) server.loop.leaderChanges++;
+  if (isNewLeader) onLeaderChangedForReads(server, cause);
+  if (isNewLeader) askAnew(server);
+  if (isNewLeader) askNewLeader(server, cause);
 }
 
 /** The first entry of a leader's term is applied here. */
-export function onFirstEntryOfTerm(m: Parts, cause: EventId, leads: boolean): void {
-  askAgain(m);
+export function onFirstEntryOfTerm(server: ServerState, cause: EventId, leads: boolean): void {
+  askAgain(server);
   if (!leads) return;
   // With the rule broken, leases count from this member's own start.
-  if (breaks(m.config, 'lease-clock')) m.machine.lessor.promote(m.info.now, 0);
-  else m.machine.lessor.promote(m.out.now, m.config.electionMicros);
-  m.loop.leaseCheckAt = simTime(m.out.now + LEASE_CHECK_MICROS);
-  m.loop.memberVersions = [];
-  checkVersion(m, cause);
+  if (isRuleDisabled(server.config, 'lease-clock')) server.machine.lessor.promote(server.info.now, 0);
+  else server.machine.lessor.promote(server.out.now, server.config.electionMicros);
+  server.loop.leaseCheckAt = simTime(server.out.now + LEASE_CHECK_MICROS);
+  server.loop.memberVersions = [];
+  checkVersion(server, cause);
 }
 
 /** What etcd's node says of a change of leaders. */
-function logLeader(m: Parts, before: NodeId, now: NodeId, cause: EventId): void {
-  const self = `raft.node: ${formatId(m.self)}`;
-  const at = `at term ${coreOf(m).term}`;
-  if (before === NO_NODE) m.out.log('leader-elected', {}, cause, `${self} elected leader ${formatId(now)} ${at}`);
-  else if (now === NO_NODE) m.out.log('leader-lost', {}, cause, `${self} lost leader ${formatId(before)} ${at}`);
-  else m.out.log('leader-changed', {}, cause, `${self} changed leader from ${formatId(before)} to ${formatId(now)} ${at}`);
+function logLeader(server: ServerState, before: NodeId, now: NodeId, cause: EventId): void {
+  const self = `raft.node: ${formatId(server.self)}`;
+  const at = `at term ${coreOf(server).term}`;
+  if (before === NO_NODE) server.out.log('leader-elected', {}, cause, `${self} elected leader ${formatId(now)} ${at}`);
+  else if (now === NO_NODE) server.out.log('leader-lost', {}, cause, `${self} lost leader ${formatId(before)} ${at}`);
+  else server.out.log('leader-changed', {}, cause, `${self} changed leader from ${formatId(before)} to ${formatId(now)} ${at}`);
 }

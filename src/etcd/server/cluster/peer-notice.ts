@@ -9,7 +9,7 @@ import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import { formatId, type ClusterId } from '#etcd/server/contract/ids.ts';
-import { coreOf, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
 
 /** First byte of these messages: no Raft message begins with it. */
 export const NOTICE_MESSAGE = 0xf1;
@@ -27,58 +27,58 @@ export const STOP_DELAY_MICROS = 1_000_000;
 /** etcd's words for what became of a removed member. */
 export const REMOVED_TEXT = 'the member has been permanently removed from the cluster';
 
-function tell(m: Parts, to: NodeId, notice: Notice, cause: EventId): void {
-  const bytes = new Writer(16).u8(NOTICE_MESSAGE).u8(NOTICES.indexOf(notice)).u64(m.self).finish();
+function tell(server: ServerState, to: NodeId, notice: Notice, cause: EventId): void {
+  const bytes = new Writer(16).u8(NOTICE_MESSAGE).u8(NOTICES.indexOf(notice)).u64(server.self).finish();
   const kind = 'Refusal';
   const none = { logTerm: 0, index: 0, entries: 0, commit: 0 };
-  const fields = { to, message: kind, term: coreOf(m).term, ...none, reject: true, bytes: bytes.length };
-  m.out.send(to, kind, bytes, m.out.emit('message-sent', fields, cause));
+  const fields = { to, message: kind, term: coreOf(server).term, ...none, reject: true, bytes: bytes.length };
+  server.out.send(to, kind, bytes, server.out.emit('message-sent', fields, cause));
 }
 
 /** A removed member still sends. */
-export function refuseRemoved(m: Parts, from: NodeId, cause: EventId): void {
-  if (m.peers.refuse(from))
-    m.out.log('rejected-removed', { 'local-member-id': formatId(m.self), 'remote-peer-id-from': formatId(from) }, cause);
-  tell(m, from, 'removed', cause);
+export function refuseRemoved(server: ServerState, from: NodeId, cause: EventId): void {
+  if (server.peers.refuse(from))
+    server.out.log('rejected-removed', { 'local-member-id': formatId(server.self), 'remote-peer-id-from': formatId(from) }, cause);
+  tell(server, from, 'removed', cause);
 }
 
 /** A member of another cluster sends; it thinks that its peer is here. */
-export function refuseOtherCluster(m: Parts, { from }: Message, clusterId: ClusterId, cause: EventId): void {
-  if (!m.peers.refuse(from)) return;
+export function refuseOtherCluster(server: ServerState, { from }: Message, clusterId: ClusterId, cause: EventId): void {
+  if (!server.peers.refuse(from)) return;
   const fields = {
-    'local-member-id': formatId(m.self),
-    'local-member-cluster-id': formatId(m.clusterId),
+    'local-member-id': formatId(server.self),
+    'local-member-cluster-id': formatId(server.clusterId),
     'remote-peer-server-name': formatId(from),
     'remote-peer-cluster-id': formatId(clusterId),
   };
-  tell(m, from, 'other-cluster', m.out.log('cluster-mismatch', fields, cause));
+  tell(server, from, 'other-cluster', server.out.log('cluster-mismatch', fields, cause));
 }
 
 /** A peer does not listen. @param clusterId the peer's @throws DecodeError */
-export function onNotice(m: Parts, bytes: Bytes, clusterId: ClusterId, cause: EventId): void {
+export function onNotice(server: ServerState, bytes: Bytes, clusterId: ClusterId, cause: EventId): void {
   const r = new Reader(bytes);
   r.u8();
   const notice = NOTICES[r.u8()];
   const from = nodeId(r.u64());
-  if (notice === 'other-cluster' && m.peers.refuse(from)) {
+  if (notice === 'other-cluster' && server.peers.refuse(from)) {
     const fields = {
       'remote-peer-id': formatId(from),
       'remote-peer-cluster-id': formatId(clusterId),
-      'local-member-id': formatId(m.self),
-      'local-member-cluster-id': formatId(m.clusterId),
+      'local-member-id': formatId(server.self),
+      'local-member-cluster-id': formatId(server.clusterId),
       error: 'cluster ID mismatch',
     };
-    m.out.log('request-ignored', fields, cause);
+    server.out.log('request-ignored', fields, cause);
   }
-  if (notice !== 'removed' || clusterId !== m.clusterId) return;
+  if (notice !== 'removed' || clusterId !== server.clusterId) return;
   const error = `failed to dial ${formatId(from)} on stream MsgApp v2 (${REMOVED_TEXT})`;
-  if (m.peers.lost(from)) m.out.log('peer-inactive', { 'peer-id': formatId(from), error }, cause);
-  stopRemoved(m, cause);
+  if (server.peers.lost(from)) server.out.log('peer-inactive', { 'peer-id': formatId(from), error }, cause);
+  stopRemoved(server, cause);
 }
 
 /** The member ends after this step: what lies in its data directory is of no use any more. */
-export function stopRemoved(m: Parts, cause: EventId): void {
-  m.out.log('server-error', { error: REMOVED_TEXT }, cause);
-  m.out.log('data-dir-must-go', {}, cause);
-  m.halt = { type: 'removed', message: REMOVED_TEXT, event: m.out.cause };
+export function stopRemoved(server: ServerState, cause: EventId): void {
+  server.out.log('server-error', { error: REMOVED_TEXT }, cause);
+  server.out.log('data-dir-must-go', {}, cause);
+  server.halt = { type: 'removed', message: REMOVED_TEXT, event: server.out.cause };
 }

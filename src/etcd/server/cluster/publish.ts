@@ -10,7 +10,7 @@ import type { EventId, NodeId } from '#base/brand.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import { logServing } from '#etcd/server/logging/start-log.ts';
-import { requestTimeoutMicros, type Parts } from '#etcd/server/state/parts.ts';
+import { requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
 import { proposeOwn } from '#etcd/server/proposals/propose.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -20,41 +20,41 @@ const pathOf = (id: NodeId): string => `${MEMBERS}/${formatId(id)}/${ATTRIBUTES}
 const valueOf = ({ name, clientUrls }: Pick<Attributes, 'name' | 'clientUrls'>): string => JSON.stringify({ name, clientURLs: clientUrls });
 
 /** The log says what a member is called and where it answers. */
-export function applyAttributes(m: Parts, id: NodeId, attributes: Pick<Attributes, 'name' | 'clientUrls'>): void {
-  const { cluster } = m.machine;
+export function applyAttributes(server: ServerState, id: NodeId, attributes: Pick<Attributes, 'name' | 'clientUrls'>): void {
+  const { cluster } = server.machine;
   cluster.publish(id, attributes.name, attributes.clientUrls);
-  if (cluster.get(id) !== undefined) keepSet(m, pathOf(id), valueOf(attributes));
+  if (cluster.get(id) !== undefined) keepSet(server, pathOf(id), valueOf(attributes));
 }
 
 /** Proposes this member's attributes. */
-export function publish(m: Parts, cause: EventId): void {
-  const { name, clientUrls } = m.config;
-  if (versionRules(m.config).proposesByV3)
-    return proposeOwn(m, { clusterMemberAttrSet: { memberID: m.self, memberAttributes: { name, clientUrls } } }, cause, {
+export function publish(server: ServerState, cause: EventId): void {
+  const { name, clientUrls } = server.config;
+  if (versionRules(server.config).proposesByV3)
+    return proposeOwn(server, { clusterMemberAttrSet: { memberID: server.self, memberAttributes: { name, clientUrls } } }, cause, {
       type: 'publish',
     });
-  proposeV2(m, { type: 'publish' }, { Method: 'PUT', path: pathOf(m.self), value: valueOf({ name, clientUrls }) }, cause);
+  proposeV2(server, { type: 'publish' }, { Method: 'PUT', path: pathOf(server.self), value: valueOf({ name, clientUrls }) }, cause);
 }
 
 /** The publishing is applied: this member serves from now on. */
-export function finishPublish(m: Parts, cause: EventId): void {
-  const { name, clientUrls } = m.config;
-  m.out.log(
+export function finishPublish(server: ServerState, cause: EventId): void {
+  const { name, clientUrls } = server.config;
+  server.out.log(
     'published',
     {
-      'local-member-id': formatId(m.self),
+      'local-member-id': formatId(server.self),
       'local-member-attributes': `{Name:${name} ClientURLs:[${clientUrls.join(' ')}]}`,
-      ...(versionRules(m.config).proposesByV3 ? {} : { 'request-path': pathOf(m.self) }),
-      'cluster-id': formatId(m.clusterId),
-      'publish-timeout': goDuration(requestTimeoutMicros(m)),
+      ...(versionRules(server.config).proposesByV3 ? {} : { 'request-path': pathOf(server.self) }),
+      'cluster-id': formatId(server.clusterId),
+      'publish-timeout': goDuration(requestTimeoutMicros(server)),
     },
     cause,
   );
-  if (m.loop.isServing) return;
-  m.loop.isServing = true;
-  logServing(m);
-  if (m.info.migratedTo !== undefined) logStorageChange(m, m.info.migratedTo);
-  tellNewerVersion(m, cause);
+  if (server.loop.isServing) return;
+  server.loop.isServing = true;
+  logServing(server);
+  if (server.info.migratedTo !== undefined) logStorageChange(server, server.info.migratedTo);
+  tellNewerVersion(server, cause);
 }
 
 export interface Attributes {

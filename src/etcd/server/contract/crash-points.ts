@@ -67,7 +67,7 @@ export class CrashPointReached extends Error {
 }
 
 /** A place of the table. @throws CrashPointReached if the member is armed to die here */
-export function reach({ loop }: { readonly loop: { readonly armed: CrashPoint | undefined } }, point: CrashPoint): void {
+export function hitCrashPoint({ loop }: { readonly loop: { readonly armed: CrashPoint | undefined } }, point: CrashPoint): void {
   if (loop.armed === point) throw new CrashPointReached(point);
 }
 

@@ -36,7 +36,7 @@ describe('ids are those of a real etcd', () => {
 
   it('sorts the bootstrap members by id', () => {
     const members = [2380, 2480, 2580].map((port, i) => ({ name: `etcd-${i + 1}`, peerUrls: [`http://127.0.0.1:${port}`] }));
-    expect(bootstrapMembers(members, 'etcd-cluster-my').map((m) => m.member.name)).toEqual(['etcd-3', 'etcd-1', 'etcd-2']);
+    expect(bootstrapMembers(members, 'etcd-cluster-my').map((server) => server.member.name)).toEqual(['etcd-3', 'etcd-1', 'etcd-2']);
   });
 });
 

@@ -7,9 +7,9 @@
 import type { EventId, NodeId, SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
-import type { Decision } from '#base/decision.ts';
-import type { Plain } from '#base/plain.ts';
-import type { Profile } from '#base/profile.ts';
+import type { ManualAction } from '#base/decision.ts';
+import type { Serializable } from '#base/plain.ts';
+import type { EtcdVersion } from '#base/profile.ts';
 import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import type { ServerSettings } from '#etcd/server/contract/settings.ts';
@@ -23,7 +23,7 @@ export interface InitialMember {
 /** What a member is started with; etcd's flags, with times in virtual microseconds. */
 export interface MemberConfig {
   /** The etcd release whose behaviour is modelled. */
-  readonly profile: Profile;
+  readonly profile: EtcdVersion;
   readonly name: string;
   readonly peerUrls: readonly string[];
   readonly clientUrls: readonly string[];
@@ -153,7 +153,7 @@ export type InboxItem =
    * A peer's message, in the Raft core's encoding (`encodeMessage`). `decision`: what a person has the member do with
    * it.
    */
-  | { readonly type: 'peer'; readonly message: Bytes; readonly cause: EventId; readonly decision?: Decision }
+  | { readonly type: 'peer'; readonly message: Bytes; readonly cause: EventId; readonly decision?: ManualAction }
   /** A peer could not be reached (connection refused): ReportUnreachable. */
   | { readonly type: 'unreachable'; readonly peer: NodeId; readonly cause: EventId }
   /** How long it takes to a peer and back, µs: etcd's members probe each other beside Raft's messages. */
@@ -163,7 +163,12 @@ export type InboxItem =
   /** The outcome of sending a snapshot: ReportSnapshot. */
   | { readonly type: 'snapshot-sent'; readonly peer: NodeId; readonly ok: boolean; readonly cause: EventId }
   /** A connection came to nothing before it reached the server, and the process says so in its log. */
-  | { readonly type: 'complaint'; readonly line: LogLineName; readonly fields: Readonly<Record<string, Plain>>; readonly cause: EventId }
+  | {
+      readonly type: 'complaint';
+      readonly line: LogLineName;
+      readonly fields: Readonly<Record<string, Serializable>>;
+      readonly cause: EventId;
+    }
   /**
    * A client opens a call. `method` as in `#etcd/api/rpc.ts`, `body` the encoded first request, `token` the auth token, a
    * {@link certificateToken} or ''.
@@ -313,7 +318,7 @@ export interface StepOutput {
 }
 
 /** A question of the page or a predicate; answering changes nothing and is not traced. The answer is plain data. */
-export type Inspection =
+export type InspectQuery =
   /** Progress of each peer, votes, read states, ready queue, disk: everything the inspector shows. */
   | { readonly type: 'raft' }
   /** Log cells from `from` up to and with `to`. */

@@ -7,7 +7,7 @@
 
 import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import type { GatewayRelease } from '#etcd/api/json/gateway.ts';
-import { releaseOf, type Profile } from '#base/profile.ts';
+import { releaseOf, type EtcdVersion } from '#base/profile.ts';
 import { settingsOf, type ServerSettings } from '#etcd/server/contract/settings.ts';
 
 export interface VersionRules {
@@ -197,7 +197,7 @@ const RULES_OF_35: VersionRules = {
   promotesWithToken: false,
 };
 
-const RULES: Readonly<Record<Profile, VersionRules>> = {
+const RULES: Readonly<Record<EtcdVersion, VersionRules>> = {
   '3.4.23': {
     serverVersion: releaseOf('3.4.23').version,
     clusterVersion: '3.4.0',
@@ -293,20 +293,20 @@ const RULES: Readonly<Record<Profile, VersionRules>> = {
 };
 
 /** The rules of the version that a member is. */
-export const versionRules = ({ profile }: { readonly profile: Profile }): VersionRules => RULES[profile];
+export const versionRules = ({ profile }: { readonly profile: EtcdVersion }): VersionRules => RULES[profile];
 
 const BY_STATE: ReadonlySet<string> = new Set(
   [ERRORS.NotCapable, ERRORS.NotSupportedForLearner, ERRORS.ClusterVersionUnavailable].map(({ message }) => message),
 );
 
 /** The code with which a version tells an error. */
-export const codeOf = (config: { readonly profile: Profile }, { code, message }: Pick<ApiError, 'code' | 'message'>): Code =>
+export const codeOf = (config: { readonly profile: EtcdVersion }, { code, message }: Pick<ApiError, 'code' | 'message'>): Code =>
   code === Code.Unavailable && versionRules(config).refusesByPrecondition && BY_STATE.has(message) ? Code.FailedPrecondition : code;
 
 /** Whether a member serves the v2 API. */
-export const servesV2 = (config: { readonly profile: Profile; readonly settings?: Partial<ServerSettings> }): boolean =>
+export const servesV2 = (config: { readonly profile: EtcdVersion; readonly settings?: Partial<ServerSettings> }): boolean =>
   versionRules(config).hasV2 && settingsOf(config).enableV2;
 
 /** Whose JSON gateway a member has. */
-export const gatewayOf = (config: { readonly profile: Profile; readonly settings?: Partial<ServerSettings> }): GatewayRelease =>
+export const gatewayOf = (config: { readonly profile: EtcdVersion; readonly settings?: Partial<ServerSettings> }): GatewayRelease =>
   settingsOf(config).newerGateway && config.profile !== '3.6' ? '3.5 of Debian' : versionRules(config).gateway;

@@ -12,7 +12,7 @@ import type { CallId } from '#etcd/server/contract/step.ts';
 import type { HttpCall } from '#etcd/server/state/calls.ts';
 import { sendHealth, sendProbe } from '#etcd/server/answers/gateway.ts';
 import { alarmName } from '#etcd/server/backend/maintenance.ts';
-import { coreOf, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
 import { requestRead } from '#etcd/server/kv/read-index.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 import { servesV2, versionRules } from '#etcd/server/contract/versions.ts';
@@ -34,34 +34,34 @@ function valuesOf(query: string, name: string): readonly string[] {
 }
 
 /** Alarms and a missing leader answer at once; else 3.4 asks through the log, 3.5 by a read. */
-export function serveHealth(m: Parts, id: CallId, query: string, event: EventId): void {
-  const { healthIsRead } = versionRules(m.config);
+export function serveHealth(server: ServerState, id: CallId, query: string, event: EventId): void {
+  const { healthIsRead } = versionRules(server.config);
   const isOlder = !healthIsRead;
   // With the v2 API 3.5 too asks through the log.
-  const goesThroughLog = isOlder || servesV2(m.config);
+  const goesThroughLog = isOlder || servesV2(server.config);
   const excluded = new Set(valuesOf(query, 'exclude'));
-  const alarm = m.machine.alarms.list().find(({ type }) => !excluded.has(alarmName(type)));
+  const alarm = server.machine.alarms.list().find(({ type }) => !excluded.has(alarmName(type)));
   if (alarm !== undefined) {
     const isKnown = alarm.type === AlarmType.NOSPACE || alarm.type === AlarmType.CORRUPT;
-    return sendHealth(m, { id }, isKnown ? `ALARM ${alarmName(alarm.type)}` : 'ALARM UNKNOWN', event);
+    return sendHealth(server, { id }, isKnown ? `ALARM ${alarmName(alarm.type)}` : 'ALARM UNKNOWN', event);
   }
   const isSerializable = !isOlder && valuesOf(query, 'serializable').at(0) === 'true';
-  if (isSerializable) return sendHealth(m, { id }, undefined, event);
-  if (coreOf(m).lead === NO_NODE) {
-    m.out.log(isOlder ? 'health-no-leader-old' : 'health-no-leader', {}, event);
-    return sendHealth(m, { id }, 'RAFT NO LEADER', event);
+  if (isSerializable) return sendHealth(server, { id }, undefined, event);
+  if (coreOf(server).lead === NO_NODE) {
+    server.out.log(isOlder ? 'health-no-leader-old' : 'health-no-leader', {}, event);
+    return sendHealth(server, { id }, 'RAFT NO LEADER', event);
   }
-  open(m, id, { kind: 'health', started: false }, event);
-  if (!goesThroughLog) return requestRead(m, id, PROBE, event);
-  proposeV2(m, { type: 'call', call: id }, { Method: 'QGET', path: '' }, event);
+  open(server, id, { kind: 'health', started: false }, event);
+  if (!goesThroughLog) return requestRead(server, id, PROBE, event);
+  proposeV2(server, { type: 'call', call: id }, { Method: 'QGET', path: '' }, event);
   // It is given up earlier than other requests; those that wait are kept in the order of their deadlines.
-  const deadline = simTime(m.out.now + HEALTH_MICROS);
-  const later = m.forwarded.findIndex((waiting) => waiting.deadline > deadline);
-  m.forwarded.splice(later < 0 ? m.forwarded.length : later, 0, { call: id, deadline });
+  const deadline = simTime(server.out.now + HEALTH_MICROS);
+  const later = server.forwarded.findIndex((waiting) => waiting.deadline > deadline);
+  server.forwarded.splice(later < 0 ? server.forwarded.length : later, 0, { call: id, deadline });
 }
 
-const open = (m: Parts, id: CallId, http: HttpCall, event: EventId): void =>
-  m.calls.open({ id, method: KVService.Range.path, token: '', event, http });
+const open = (server: ServerState, id: CallId, http: HttpCall, event: EventId): void =>
+  server.calls.open({ id, method: KVService.Range.path, token: '', event, http });
 
 const LIVE = ['serializable_read'] as const;
 const READY = ['data_corruption', 'serializable_read', 'linearizable_read'] as const;
@@ -69,10 +69,10 @@ const READY = ['data_corruption', 'serializable_read', 'linearizable_read'] as c
 const NON_LEARNER = 'non_learner';
 
 /** The checks behind a path; undefined if it is no probe. A path below names one of them. */
-export function probeChecks(m: Parts, path: string): readonly string[] | undefined {
+export function probeChecks(server: ServerState, path: string): readonly string[] | undefined {
   const match = /^\/(livez|readyz)(?:\/([a-z_]+))?$/.exec(path);
   if (match === null) return undefined;
-  const ready = versionRules(m.config).probesLearners ? [...READY, NON_LEARNER] : READY;
+  const ready = versionRules(server.config).probesLearners ? [...READY, NON_LEARNER] : READY;
   const checks: readonly string[] = match[1] === 'livez' ? LIVE : ready;
   const [, , one] = match;
   if (one === undefined) return checks;
@@ -80,11 +80,11 @@ export function probeChecks(m: Parts, path: string): readonly string[] | undefin
 }
 
 /** /livez and /readyz: a line for each check if asked with `verbose` or if one fails, then `ok`. */
-export function serveProbe(m: Parts, id: CallId, checks: readonly string[], query: string, event: EventId): void {
+export function serveProbe(server: ServerState, id: CallId, checks: readonly string[], query: string, event: EventId): void {
   const excluded = new Set(valuesOf(query, 'exclude'));
   const wanted = checks.filter((check) => !excluded.has(check));
-  const isCorrupt = m.machine.alarms.has(AlarmType.CORRUPT);
-  const isLearner = m.machine.cluster.get(m.self)?.isLearner ?? false;
+  const isCorrupt = server.machine.alarms.has(AlarmType.CORRUPT);
+  const isLearner = server.machine.cluster.get(server.self)?.isLearner ?? false;
   const lines = wanted
     .filter((check) => check !== 'linearizable_read')
     .map((check) => {
@@ -92,7 +92,7 @@ export function serveProbe(m: Parts, id: CallId, checks: readonly string[], quer
       return check === NON_LEARNER && isLearner ? '[-]non_learner failed: not supported for learner' : `[+]${check} ok`;
     });
   const http = { kind: 'probe', started: false, verbose: /[?&]verbose(?:[=&]|$)/.test(query), lines } as const;
-  if (!wanted.includes('linearizable_read')) return sendProbe(m, { id }, http, event);
-  open(m, id, http, event);
-  requestRead(m, id, PROBE, event);
+  if (!wanted.includes('linearizable_read')) return sendProbe(server, { id }, http, event);
+  open(server, id, http, event);
+  requestRead(server, id, PROBE, event);
 }

@@ -18,7 +18,7 @@ import {
   type MethodCounts,
   WORK_BUCKETS_MICROS,
 } from '#etcd/server/state/metrics.ts';
-import { coreOf, isLeader, serverVersion, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, isLeader, serverVersion, type ServerState } from '#etcd/server/state/parts.ts';
 import { isActive } from '#etcd/server/cluster/member-changes.ts';
 import { wallMicrosOf } from '#etcd/server/contract/time-of-day.ts';
 
@@ -104,17 +104,17 @@ const histogram = (name: string, help: string, observed: Histogram, bounds = BUC
 });
 
 /** By the probes of each member. */
-const roundTrips = (m: Parts): Metric => ({
+const roundTrips = (server: ServerState): Metric => ({
   name: 'etcd_network_peer_round_trip_time_seconds',
   type: 'histogram',
   help: 'How long it takes to a peer and back.',
-  samples: [...m.metrics.roundTrips]
+  samples: [...server.metrics.roundTrips]
     .sort(([a], [b]) => compareIds(a, b))
     .flatMap(([id, trips]) => samplesOf(trips, TRIP_BUCKETS_MICROS, `To="${formatId(id)}"`)),
 });
 
 /** How long entries took to apply (from 3.5 on) and ranges to read (3.6). */
-function workMetrics({ metrics, config }: Parts): readonly Metric[] {
+function workMetrics({ metrics, config }: ServerState): readonly Metric[] {
   const { hasOlderMetrics, measuresGates } = versionRules(config);
   const applies: Sample[] = [];
   const ranges: Sample[] = [];
@@ -137,8 +137,8 @@ function workMetrics({ metrics, config }: Parts): readonly Metric[] {
 const KINDS = { unary: 'unary', 'server-stream': 'server_stream', bidi: 'bidi_stream' } as const;
 
 /** What the gRPC library counts: each method that was called, each code that was given. */
-function callMetrics(m: Parts): readonly Metric[] {
-  const calls = [...m.metrics.calls].sort(([a], [b]) => (a < b ? -1 : 1));
+function callMetrics(server: ServerState): readonly Metric[] {
+  const calls = [...server.metrics.calls].sort(([a], [b]) => (a < b ? -1 : 1));
   const labelsOf = (path: string, code?: number): string => {
     const [, service = '', method = ''] = path.split('/');
     const first = code === undefined ? '' : `grpc_code="${codeName(code)}",`;
@@ -150,7 +150,7 @@ function callMetrics(m: Parts): readonly Metric[] {
   const handled = calls.flatMap(([path, counts]) =>
     [...counts.handled].sort(([a], [b]) => a - b).map(([code, value]) => ({ labels: labelsOf(path, code), value })),
   );
-  const version = serverVersion(m).split('.').slice(0, 2).join('.');
+  const version = serverVersion(server).split('.').slice(0, 2).join('.');
   const requests = (isUnary: boolean): number =>
     calls.reduce((sum, [path, { started }]) => sum + ((methodByPath(path)?.kind === 'unary') === isUnary ? started : 0), 0);
   const byType = [
@@ -177,7 +177,7 @@ function callMetrics(m: Parts): readonly Metric[] {
     counter(
       'etcd_server_client_requests_total',
       'Requests by the version of the client.',
-      versionRules(m.config).hasOlderMetrics
+      versionRules(server.config).hasOlderMetrics
         ? []
         : byType.flatMap(([type, value]) => (value === 0 ? [] : [{ labels: `{client_api_version="${version}",type="${type}"}`, value }])),
     ),
@@ -193,9 +193,9 @@ const OLDER: ReadonlySet<string> = new Set(
 const ENDED = 'etcd_debugging_mvcc_range_total';
 
 /** What 3.6 measures besides. */
-function newerMetrics(m: Parts): readonly Metric[] {
-  if (!versionRules(m.config).measuresGates) return [];
-  const settings = settingsOf(m.config);
+function newerMetrics(server: ServerState): readonly Metric[] {
+  if (!versionRules(server.config).measuresGates) return [];
+  const settings = settingsOf(server.config);
   const gates: readonly (readonly [name: string, stage: string, isOn: boolean])[] = [
     ['AllAlpha', 'ALPHA', false],
     ['AllBeta', 'BETA', false],
@@ -213,7 +213,7 @@ function newerMetrics(m: Parts): readonly Metric[] {
     help,
     samples: samples.toSorted((a, b) => (a.labels < b.labels ? -1 : 1)),
   });
-  const peers = m.machine.cluster.list().filter(({ id }) => id !== m.self);
+  const peers = server.machine.cluster.list().filter(({ id }) => id !== server.self);
   return [
     labelled(
       'etcd_server_feature_enabled',
@@ -223,12 +223,12 @@ function newerMetrics(m: Parts): readonly Metric[] {
     labelled(
       'etcd_network_known_peers',
       'Peers that this member knows.',
-      peers.map(({ id }) => ({ labels: `{Local="${formatId(m.self)}",Remote="${formatId(id)}"}`, value: 1 })),
+      peers.map(({ id }) => ({ labels: `{Local="${formatId(server.self)}",Remote="${formatId(id)}"}`, value: 1 })),
     ),
     labelled(
       'etcd_debugging_server_alarms',
       'Alarms that are active.',
-      m.machine.alarms
+      server.machine.alarms
         .list()
         .map(({ memberId, type }) => ({ labels: `{alarm_type="${alarmName(type)}",server_id="${formatId(memberId)}"}`, value: 1 })),
     ),
@@ -245,11 +245,11 @@ const perPeer = (name: string, label: string, help: string, bytes: ReadonlyMap<b
 });
 
 /** Deviation: followers exchange nothing here, so one does not count that it lost another. */
-function connectionMetrics(m: Parts): readonly Metric[] {
-  const { metrics } = m;
-  const pair = `Local="${formatId(m.self)}",Remote`;
-  const peers = m.machine.cluster.list().filter(({ id, name }) => id !== m.self && name !== '');
-  const active = new Map(peers.map(({ id }) => [id, flag(m.peers.isActive(id, m.out.now) || isActive(m, id))]));
+function connectionMetrics(server: ServerState): readonly Metric[] {
+  const { metrics } = server;
+  const pair = `Local="${formatId(server.self)}",Remote`;
+  const peers = server.machine.cluster.list().filter(({ id, name }) => id !== server.self && name !== '');
+  const active = new Map(peers.map(({ id }) => [id, flag(server.peers.isActive(id, server.out.now) || isActive(server, id))]));
   return [
     { ...perPeer('etcd_network_active_peers', pair, '1 while a peer is connected.', active), type: 'gauge' },
     perPeer('etcd_network_disconnected_peers_total', pair, 'How often a peer was lost.', metrics.disconnects),
@@ -257,7 +257,7 @@ function connectionMetrics(m: Parts): readonly Metric[] {
   ];
 }
 
-function rareMetrics({ metrics, config, info }: Parts): readonly Metric[] {
+function rareMetrics({ metrics, config, info }: ServerState): readonly Metric[] {
   const { buildGoVersion, hasOlderMetrics } = versionRules(config);
   const { defragment, leaseTtl } = metrics.rare;
   const startedAt = wallMicrosOf(config, { at: info.now, wallOffset: info.wallOffset ?? 0 }) / 1e6;
@@ -271,10 +271,10 @@ function rareMetrics({ metrics, config, info }: Parts): readonly Metric[] {
   ];
 }
 
-function stateOf(m: Parts): readonly Metric[] {
-  const core = coreOf(m);
-  const { total, inUse } = dbSizeOf(m);
-  const { kv, cluster, auth } = m.machine;
+function stateOf(server: ServerState): readonly Metric[] {
+  const core = coreOf(server);
+  const { total, inUse } = dbSizeOf(server);
+  const { kv, cluster, auth } = server.machine;
   const { synced, unsynced, victims } = kv.watcherCounts;
   const version = cluster.version ?? '';
   const size = 'Bytes of the database file.';
@@ -295,57 +295,57 @@ function stateOf(m: Parts): readonly Metric[] {
     gauge('etcd_debugging_mvcc_db_total_size_in_bytes', size, total),
     gauge('etcd_debugging_mvcc_keys_total', 'Keys that exist or once did, until compaction forgets them.', kv.indexedKeys),
     gauge('etcd_debugging_mvcc_slow_watcher_total', 'Watchers that have not caught up.', unsynced + victims),
-    gauge('etcd_debugging_mvcc_total_put_size_in_bytes', 'Bytes of keys and values that were put.', m.metrics.value('putBytes')),
+    gauge('etcd_debugging_mvcc_total_put_size_in_bytes', 'Bytes of keys and values that were put.', server.metrics.value('putBytes')),
     gauge('etcd_debugging_mvcc_watch_stream_total', 'Watch streams.', kv.streamCount),
     gauge('etcd_debugging_mvcc_watcher_total', 'Watchers.', synced + unsynced + victims),
-    gauge('etcd_disk_defrag_inflight', '1 while the file is defragmented.', flag(m.loop.backend.type === 'defragmenting')),
+    gauge('etcd_disk_defrag_inflight', '1 while the file is defragmented.', flag(server.loop.backend.type === 'defragmenting')),
     gauge(
       'process_resident_memory_bytes',
       'Memory of the process, as one of etcd 3.5 with such a database has.',
       BARE_PROCESS_BYTES + PROCESS_PART * total,
     ),
-    gauge('etcd_disk_wal_write_bytes_total', 'Bytes written to the write-ahead log.', m.metrics.value('walBytes')),
+    gauge('etcd_disk_wal_write_bytes_total', 'Bytes written to the write-ahead log.', server.metrics.value('walBytes')),
     gauge('etcd_mvcc_db_total_size_in_bytes', size, total),
     gauge('etcd_mvcc_db_total_size_in_use_in_bytes', 'Bytes of the database that are in use.', inUse),
     gauge('etcd_server_has_leader', '1 if this member knows a leader.', flag(core.lead !== 0n)),
-    gauge('etcd_server_id', 'The id of this member.', 1, `{server_id="${formatId(m.self)}"}`),
-    gauge('etcd_server_is_leader', '1 if this member leads.', flag(isLeader(m))),
-    gauge('etcd_server_is_learner', '1 if this member is a learner.', flag(cluster.get(m.self)?.isLearner ?? false)),
-    { ...gauge('etcd_server_leader_changes_seen_total', 'How often a leader appeared.', m.loop.leaderChanges), type: 'counter' },
-    gauge('etcd_server_proposals_applied_total', 'Index of the last applied entry.', m.machine.appliedIndex),
-    gauge('etcd_server_proposals_committed_total', 'Index of the last committed entry.', m.loop.knownCommit),
-    gauge('etcd_server_proposals_pending', 'Requests on their way through the log.', m.proposals.size),
-    gauge('etcd_server_quota_backend_bytes', 'The quota of the database.', Math.min(quotaOf(m.config), Number.MAX_SAFE_INTEGER)),
-    gauge('etcd_server_version', 'The version of this server.', 1, `{server_version="${serverVersion(m)}"}`),
+    gauge('etcd_server_id', 'The id of this member.', 1, `{server_id="${formatId(server.self)}"}`),
+    gauge('etcd_server_is_leader', '1 if this member leads.', flag(isLeader(server))),
+    gauge('etcd_server_is_learner', '1 if this member is a learner.', flag(cluster.get(server.self)?.isLearner ?? false)),
+    { ...gauge('etcd_server_leader_changes_seen_total', 'How often a leader appeared.', server.loop.leaderChanges), type: 'counter' },
+    gauge('etcd_server_proposals_applied_total', 'Index of the last applied entry.', server.machine.appliedIndex),
+    gauge('etcd_server_proposals_committed_total', 'Index of the last committed entry.', server.loop.knownCommit),
+    gauge('etcd_server_proposals_pending', 'Requests on their way through the log.', server.proposals.size),
+    gauge('etcd_server_quota_backend_bytes', 'The quota of the database.', Math.min(quotaOf(server.config), Number.MAX_SAFE_INTEGER)),
+    gauge('etcd_server_version', 'The version of this server.', 1, `{server_version="${serverVersion(server)}"}`),
   ];
 }
 
-function metricsOf(m: Parts): readonly Metric[] {
-  const { metrics } = m;
+function metricsOf(server: ServerState): readonly Metric[] {
+  const { metrics } = server;
   const counted = COUNTED.map(([name, counter, help]): Metric => ({ name, type: 'counter', help, samples: one(metrics.value(counter)) }));
   return [
-    ...stateOf(m),
+    ...stateOf(server),
     ...counted,
     histogram('etcd_disk_backend_commit_duration_seconds', 'How long commits of the backend took.', metrics.histogram('backendCommit')),
     histogram('etcd_disk_wal_fsync_duration_seconds', 'How long flushes of the write-ahead log took.', metrics.histogram('walFsync')),
     histogram('etcd_snap_db_fsync_duration_seconds', 'How long flushes of received snapshots took.', metrics.histogram('snapshotFsync')),
-    ...callMetrics(m),
-    ...connectionMetrics(m),
-    ...rareMetrics(m),
-    ...newerMetrics(m),
-    ...workMetrics(m),
-    roundTrips(m),
+    ...callMetrics(server),
+    ...connectionMetrics(server),
+    ...rareMetrics(server),
+    ...newerMetrics(server),
+    ...workMetrics(server),
+    roundTrips(server),
     perPeer('etcd_network_peer_received_bytes_total', 'From', 'Bytes from a peer.', metrics.receivedFrom),
     perPeer('etcd_network_peer_sent_bytes_total', 'To', 'Bytes to a peer.', metrics.sentTo),
   ]
-    .filter(({ name }) => name !== ENDED || !versionRules(m.config).measuresGates)
-    .filter(({ name, samples }) => samples.length > 0 && (versionRules(m.config).hasOlderMetrics || !OLDER.has(name)))
+    .filter(({ name }) => name !== ENDED || !versionRules(server.config).measuresGates)
+    .filter(({ name, samples }) => samples.length > 0 && (versionRules(server.config).hasOlderMetrics || !OLDER.has(name)))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /** The whole page, by name; each metric with its help and type. */
-export function metricsText(m: Parts): string {
+export function metricsText(server: ServerState): string {
   const text = ({ name, type, help, samples }: Metric): string =>
     `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${samples.map(({ labels, value }) => `${name}${labels} ${goFloat(value)}\n`).join('')}`;
-  return metricsOf(m).map(text).join('');
+  return metricsOf(server).map(text).join('');
 }

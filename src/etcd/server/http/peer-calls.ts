@@ -11,7 +11,7 @@ import { BinaryReader, WireError } from '#etcd/api/wire.ts';
 import { leaseId } from '#base/brand.ts';
 import { EMPTY_BYTES, fromUtf8, type Bytes } from '#base/bytes.ts';
 import { sendPlainError, sendWhole, type Header } from '#etcd/server/answers/http-head.ts';
-import { framingOf, headerOf, isRefused, type Ask } from '#etcd/server/answers/http-request.ts';
+import { framingOf, headerOf, isRefused, type ParsedHttpRequest } from '#etcd/server/answers/http-request.ts';
 import { toApiError } from '#etcd/server/answers/kv-messages.ts';
 import { WRAPPED } from '#etcd/server/answers/peer-calls.ts';
 import { clusterHeader, JSON_TYPE } from '#etcd/server/answers/v2.ts';
@@ -22,7 +22,7 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 import { answerOwn, NOT_PRIMARY } from '#etcd/server/lease/forwarding.ts';
 import { tellClient } from '#etcd/server/lease/renewal.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import type { LeaseQuestion } from '#etcd/server/state/waits.ts';
 
 export const PROMOTE_PATH = '/members/promote/';
@@ -30,25 +30,30 @@ const UNREADABLE = 'error unmarshalling request';
 /** Go's longest duration, s: what is left of a lease at a member that does not lead. */
 const FOREVER_SECONDS = 9_223_372_036n;
 
-const refuse = (m: Parts, ask: Ask, status: number, text: string, headers: readonly Header[] = []): void =>
-  sendPlainError(m, ask.item.id, framingOf(ask, status, headers), text, ask.event);
+const refuse = (server: ServerState, ask: ParsedHttpRequest, status: number, text: string, headers: readonly Header[] = []): void =>
+  sendPlainError(server, ask.item.id, framingOf(ask, status, headers), text, ask.event);
 
 /** Goes on as a call of that method, which gRPC's checks and counters do not see. */
-function open(m: Parts, { item, event: cause }: Ask, method: string): OpenCall {
+function open(server: ServerState, { item, event: cause }: ParsedHttpRequest, method: string): OpenCall {
   const { id, body } = item;
-  const event = m.out.emit('request-received', { client: id.client, call: id.call, method, key: EMPTY_BYTES, bytes: body.length }, cause);
-  const token = versionRules(m.config).promotesWithToken ? headerOf(item, 'authorization') : '';
+  const event = server.out.emit(
+    'request-received',
+    { client: id.client, call: id.call, method, key: EMPTY_BYTES, bytes: body.length },
+    cause,
+  );
+  const token = versionRules(server.config).promotesWithToken ? headerOf(item, 'authorization') : '';
   const call: OpenCall = { id, method, token, event, halfClosed: true, http: { kind: 'peer', started: false } };
-  m.calls.open(call);
+  server.calls.open(call);
   return call;
 }
 
 /** The id is decimal here. */
-export function servePromotion(m: Parts, ask: Ask): void {
-  if (isRefused(m, ask, 'POST')) return;
+export function servePromotion(server: ServerState, ask: ParsedHttpRequest): void {
+  if (isRefused(server, ask, 'POST')) return;
   const id = ask.path.slice(PROMOTE_PATH.length);
-  if (!/^\d+$/.test(id) || BigInt(id) >= 2n ** 64n) return refuse(m, ask, 404, `member ${id} not found in cluster`, [clusterHeader(m)]);
-  memberPromote(m, open(m, ask, ClusterService.MemberPromote.path), MemberPromoteRequest.encode({ ID: BigInt(id) }).finish());
+  if (!/^\d+$/.test(id) || BigInt(id) >= 2n ** 64n)
+    return refuse(server, ask, 404, `member ${id} not found in cluster`, [clusterHeader(server)]);
+  memberPromote(server, open(server, ask, ClusterService.MemberPromote.path), MemberPromoteRequest.encode({ ID: BigInt(id) }).finish());
 }
 
 /** As Go's own JSON reads it: a name in any case, and a bare whole number. */
@@ -61,26 +66,27 @@ function revisionIn(body: Bytes): number | undefined {
   return value.type === 'number' && /^-?\d{1,19}$/.test(value.text) ? Number(value.text) : undefined;
 }
 
-export function serveHash(m: Parts, ask: Ask): void {
-  if (isRefused(m, ask, 'GET')) return;
-  const { hashesForOwnCluster, hasStorageVersion } = versionRules(m.config);
+export function serveHash(server: ServerState, ask: ParsedHttpRequest): void {
+  if (isRefused(server, ask, 'GET')) return;
+  const { hashesForOwnCluster, hasStorageVersion } = versionRules(server.config);
   const cluster = headerOf(ask.item, 'x-etcd-cluster-id');
-  if (hashesForOwnCluster && cluster !== '' && cluster !== formatId(m.clusterId)) return refuse(m, ask, 412, 'cluster ID mismatch');
+  if (hashesForOwnCluster && cluster !== '' && cluster !== formatId(server.clusterId))
+    return refuse(server, ask, 412, 'cluster ID mismatch');
   const asked = revisionIn(ask.item.body);
-  if (asked === undefined) return refuse(m, ask, 400, UNREADABLE);
-  const result = hashAt(m, asked);
-  if (result.type !== 'hash') return refuse(m, ask, 400, toApiError(result).message.replace('etcdserver: ', ''));
-  const revision = m.machine.kv.currentRevision;
+  if (asked === undefined) return refuse(server, ask, 400, UNREADABLE);
+  const result = hashAt(server, asked);
+  if (result.type !== 'hash') return refuse(server, ask, 400, toApiError(result).message.replace('etcdserver: ', ''));
+  const revision = server.machine.kv.currentRevision;
   const body = JSON.stringify({
     header: { revision },
     hash: result.hash,
     compact_revision: result.compactRevision || undefined,
     hash_revision: hasStorageVersion ? asked || revision : undefined,
   });
-  sendWhole(m, ask.item.id, framingOf(ask, 200, [JSON_TYPE, clusterHeader(m)]), body, ask.event);
+  sendWhole(server, ask.item.id, framingOf(ask, 200, [JSON_TYPE, clusterHeader(server)]), body, ask.event);
 }
 
-function questionIn({ path, item }: Ask): LeaseQuestion | undefined {
+function questionIn({ path, item }: ParsedHttpRequest): LeaseQuestion | undefined {
   try {
     if (path === '/leases') return { type: 'renew', id: LeaseKeepAliveRequest.decode(item.body).ID };
     const reader = new BinaryReader(item.body);
@@ -94,17 +100,17 @@ function questionIn({ path, item }: Ask): LeaseQuestion | undefined {
 }
 
 /** Who is asked here does not ask the leader in turn. */
-export function serveLease(m: Parts, ask: Ask): void {
-  if (ask.item.method !== 'POST') return refuse(m, ask, 405, 'Method Not Allowed');
+export function serveLease(server: ServerState, ask: ParsedHttpRequest): void {
+  if (ask.item.method !== 'POST') return refuse(server, ask, 405, 'Method Not Allowed');
   const question = questionIn(ask);
-  if (question === undefined) return refuse(m, ask, 400, UNREADABLE);
-  const { lessor } = m.machine;
-  if (question.type === 'renew' && !lessor.isPrimary) return refuse(m, ask, 400, NOT_PRIMARY.message);
+  if (question === undefined) return refuse(server, ask, 400, UNREADABLE);
+  const { lessor } = server.machine;
+  if (question.type === 'renew' && !lessor.isPrimary) return refuse(server, ask, 400, NOT_PRIMARY.message);
   const lease = lessor.get(leaseId(question.id));
-  if (!lessor.isPrimary && lease !== undefined && versionRules(m.config).confirmsLeadership)
-    return refuse(m, ask, 500, NOT_PRIMARY.message);
-  const { id, event } = open(m, ask, (question.type === 'renew' ? LeaseService.LeaseKeepAlive : LeaseService.LeaseTimeToLive).path);
-  if (lessor.isPrimary) return answerOwn(m, id, question, event);
+  if (!lessor.isPrimary && lease !== undefined && versionRules(server.config).confirmsLeadership)
+    return refuse(server, ask, 500, NOT_PRIMARY.message);
+  const { id, event } = open(server, ask, (question.type === 'renew' ? LeaseService.LeaseKeepAlive : LeaseService.LeaseTimeToLive).path);
+  if (lessor.isPrimary) return answerOwn(server, id, question, event);
   const keys = question.type === 'remaining' && question.withKeys ? (lease?.keys ?? []) : [];
-  tellClient(m, id, { type: 'remaining', id: question.id, ttl: FOREVER_SECONDS, granted: lease?.ttl ?? 0n, keys }, event);
+  tellClient(server, id, { type: 'remaining', id: question.id, ttl: FOREVER_SECONDS, granted: lease?.ttl ?? 0n, keys }, event);
 }

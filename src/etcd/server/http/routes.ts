@@ -13,7 +13,7 @@ import { goJsonString } from '#etcd/api/json/encode.ts';
 import { scanJson } from '#etcd/api/json/scan.ts';
 import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
 import { decodePath, encodePath } from '#etcd/v2store/form.ts';
-import { framingOf, headerOf, isRefused, type Ask, type HttpItem } from '#etcd/server/answers/http-request.ts';
+import { framingOf, headerOf, isRefused, type ParsedHttpRequest, type HttpItem } from '#etcd/server/answers/http-request.ts';
 import { CERTIFICATE_MARK } from '#etcd/server/contract/step.ts';
 import { sendHead, sendPlainError, sendWhole, type Framing, type Header } from '#etcd/server/answers/http-head.ts';
 import { metricsText } from '#etcd/server/http/metrics.ts';
@@ -21,26 +21,26 @@ import { notFound, servePeer, serveVersion } from '#etcd/server/http/peer-port.t
 import { probeChecks, serveHealth, serveProbe } from '#etcd/server/http/health.ts';
 import { basicStatusOf } from '#etcd/raft/status.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { coreOf, HELD_ITEMS_MAX, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, HELD_ITEMS_MAX, type ServerState } from '#etcd/server/state/parts.ts';
 import { DEADLINE_EXCEEDED, onClientItem, openCall } from '#etcd/server/requests/dispatch.ts';
 import { serveV2 } from '#etcd/server/v2/routes.ts';
 import { gatewayOf, servesV2, versionRules } from '#etcd/server/contract/versions.ts';
 import { metricsUrlsOf } from '#etcd/server/contract/settings.ts';
 
 /** An HTTP request. Before this member serves, that of a client waits. */
-export function onHttp(m: Parts, item: HttpItem): void {
-  const isPeer = cameTo(m, item, [...m.config.peerUrls, ...m.config.listenPeerUrls]);
-  if (!m.loop.isServing && !isPeer) {
-    if (m.held.length < HELD_ITEMS_MAX) m.held.push(item);
+export function onHttp(server: ServerState, item: HttpItem): void {
+  const isPeer = cameTo(server, item, [...server.config.peerUrls, ...server.config.listenPeerUrls]);
+  if (!server.loop.isServing && !isPeer) {
+    if (server.held.length < HELD_ITEMS_MAX) server.held.push(item);
     return;
   }
   const cut = item.target.indexOf('?');
   const path = decodePath(cut < 0 ? item.target : item.target.slice(0, cut));
   if (path === undefined) {
-    refuseTarget(m, item);
+    refuseTarget(server, item);
     return;
   }
-  const ask: Ask = {
+  const ask: ParsedHttpRequest = {
     item,
     event: item.cause,
     path,
@@ -48,24 +48,24 @@ export function onHttp(m: Parts, item: HttpItem): void {
     isPeer,
   };
   if (item.method === 'OPTIONS' && !ask.isPeer) {
-    sendHead(m, item.id, { status: 200 }, 0, ask.event);
-    m.out.reply({ type: 'http-body', id: item.id, body: EMPTY_BYTES, last: true }, ask.event);
+    sendHead(server, item.id, { status: 200 }, 0, ask.event);
+    server.out.reply({ type: 'http-body', id: item.id, body: EMPTY_BYTES, last: true }, ask.event);
     return;
   }
   const clean = cleanPath(path);
   const isFolder = ask.isPeer ? path === '/members/promote' || path === '/raft/stream' : path === '/v3';
-  if (clean !== path || isFolder) redirect(m, ask, clean === path ? `${path}/` : clean);
-  else if (ask.isPeer) servePeer(m, ask);
-  else if (cameTo(m, item, metricsUrlsOf(m.config))) serveMonitoring(m, ask, true);
-  else serveClient(m, ask);
+  if (clean !== path || isFolder) redirect(server, ask, clean === path ? `${path}/` : clean);
+  else if (ask.isPeer) servePeer(server, ask);
+  else if (cameTo(server, item, metricsUrlsOf(server.config))) serveMonitoring(server, ask, true);
+  else serveClient(server, ask);
 }
 
 /** All ports lead to this member; the request's host tells which was meant. */
-function cameTo(m: Parts, item: HttpItem, urls: readonly string[]): boolean {
+function cameTo(server: ServerState, item: HttpItem, urls: readonly string[]): boolean {
   const host = headerOf(item, 'host');
   const portOf = (text: string): string => /:(\d+)\/*$/.exec(text)?.[1] ?? '';
   const port = portOf(host);
-  return port !== '' && urls.some((url) => portOf(url) === port) && !m.config.clientUrls.some((url) => portOf(url) === port);
+  return port !== '' && urls.some((url) => portOf(url) === port) && !server.config.clientUrls.some((url) => portOf(url) === port);
 }
 
 /** A path without empty, `.` and `..` segments, as Go's mux wants it. */
@@ -78,54 +78,54 @@ function cleanPath(path: string): string {
   return `/${out.join('/')}${path.endsWith('/') && out.length > 0 ? '/' : ''}`;
 }
 
-function redirect(m: Parts, ask: Ask, to: string): void {
+function redirect(server: ServerState, ask: ParsedHttpRequest, to: string): void {
   const location = `${encodePath(to)}${ask.query}`;
   const isRead = ask.item.method === 'GET' || ask.item.method === 'HEAD';
   const headers: readonly Header[] = [...(isRead ? [['Content-Type', 'text/html; charset=utf-8'] as const] : []), ['Location', location]];
   const href = location.replaceAll('&', '&amp;').replaceAll('"', '&#34;').replaceAll('<', '&lt;');
   const body = isRead ? `<a href="${href}">Moved Permanently</a>.\n\n` : '';
-  sendWhole(m, ask.item.id, framingOf(ask, 301, headers), body, ask.event);
+  sendWhole(server, ask.item.id, framingOf(ask, 301, headers), body, ask.event);
 }
 
 /**
  * What Go's server says to a target that it cannot read, before any handler: no date, no length, and the connection
  * ends.
  */
-function refuseTarget(m: Parts, { id, cause }: HttpItem): void {
+function refuseTarget(server: ServerState, { id, cause }: HttpItem): void {
   const headers: readonly Header[] = [
     ['Content-Type', 'text/plain; charset=utf-8'],
     ['Connection', 'close'],
   ];
-  m.out.reply({ type: 'http-head', id, status: 400, headers }, cause);
-  m.out.reply({ type: 'http-body', id, body: utf8('400 Bad Request'), last: true }, cause);
+  server.out.reply({ type: 'http-head', id, status: 400, headers }, cause);
+  server.out.reply({ type: 'http-body', id, body: utf8('400 Bad Request'), last: true }, cause);
 }
 
-function serveClient(m: Parts, ask: Ask): void {
+function serveClient(server: ServerState, ask: ParsedHttpRequest): void {
   const { path, item, event } = ask;
-  if (/^\/v3(beta)?\//.test(path)) serveGateway(m, ask);
-  else if (servesV2(m.config) && serveV2(m, ask)) return;
-  else if (path === '/version') serveVersion(m, ask);
-  else if (path === '/config/local/log' && versionRules(m.config).hasLogLevelPage) {
-    if (!isRefused(m, ask, 'PUT')) serveLogLevel(m, ask);
+  if (/^\/v3(beta)?\//.test(path)) serveGateway(server, ask);
+  else if (servesV2(server.config) && serveV2(server, ask)) return;
+  else if (path === '/version') serveVersion(server, ask);
+  else if (path === '/config/local/log' && versionRules(server.config).hasLogLevelPage) {
+    if (!isRefused(server, ask, 'PUT')) serveLogLevel(server, ask);
   } else if (path === '/debug/vars') {
-    const body = `{\n"cmdline": ["etcd"],\n"raft.status": ${raftStatus(m)}\n}\n`;
-    sendWhole(m, item.id, framingOf(ask, 200, [['Content-Type', 'application/json; charset=utf-8']]), body, event);
-  } else serveMonitoring(m, ask, !servesV2(m.config));
+    const body = `{\n"cmdline": ["etcd"],\n"raft.status": ${raftStatus(server)}\n}\n`;
+    sendWhole(server, item.id, framingOf(ask, 200, [['Content-Type', 'application/json; charset=utf-8']]), body, event);
+  } else serveMonitoring(server, ask, !servesV2(server.config));
 }
 
 /** Health and metrics: all that a port of `--listen-metrics-urls` has. */
-function serveMonitoring(m: Parts, ask: Ask, withProbes: boolean): void {
+function serveMonitoring(server: ServerState, ask: ParsedHttpRequest, withProbes: boolean): void {
   const { path, item, event } = ask;
-  const checks = withProbes && versionRules(m.config).hasProbes ? probeChecks(m, path) : undefined;
+  const checks = withProbes && versionRules(server.config).hasProbes ? probeChecks(server, path) : undefined;
   if (path === '/health') {
-    if (!isRefused(m, ask, 'GET')) serveHealth(m, item.id, ask.query, event);
+    if (!isRefused(server, ask, 'GET')) serveHealth(server, item.id, ask.query, event);
   } else if (checks !== undefined) {
-    if (!isRefused(m, ask, 'GET')) serveProbe(m, item.id, checks, ask.query, event);
+    if (!isRefused(server, ask, 'GET')) serveProbe(server, item.id, checks, ask.query, event);
   } else if (path === '/metrics') {
-    const escaping = isGateway2(gatewayOf(m.config)) ? '; escaping=underscores' : '';
+    const escaping = isGateway2(gatewayOf(server.config)) ? '; escaping=underscores' : '';
     const type: Header = ['Content-Type', `text/plain; version=0.0.4; charset=utf-8${escaping}`];
-    sendWhole(m, item.id, framingOf(ask, 200, [type]), metricsText(m), event);
-  } else notFound(m, ask);
+    sendWhole(server, item.id, framingOf(ask, 200, [type]), metricsText(server), event);
+  } else notFound(server, ask);
 }
 
 const ROLE_NAMES = {
@@ -137,8 +137,8 @@ const ROLE_NAMES = {
 const FLOW_NAMES = { probe: 'StateProbe', replicate: 'StateReplicate', snapshot: 'StateSnapshot' } as const;
 
 /** As etcd's Raft library writes it. */
-function raftStatus(m: Parts): string {
-  const { id, term, vote, commit, lead, role, applied, progressById, transferee } = basicStatusOf(coreOf(m));
+function raftStatus(server: ServerState): string {
+  const { id, term, vote, commit, lead, role, applied, progressById, transferee } = basicStatusOf(coreOf(server));
   const progress = [...progressById].map(
     ([peer, { match, next, state }]) => `"${formatId(peer)}":{"match":${match},"next":${next},"state":"${FLOW_NAMES[state]}"}`,
   );
@@ -149,11 +149,11 @@ function raftStatus(m: Parts): string {
 }
 
 /** 3.4's log level, which can be set and changes nothing here. */
-function serveLogLevel(m: Parts, ask: Ask): void {
+function serveLogLevel(server: ServerState, ask: ParsedHttpRequest): void {
   const { item, event } = ask;
   const scanned = scanJson(fromUtf8(item.body));
   const refuse = (message: string): void =>
-    sendWhole(m, item.id, framingOf(ask, 400, [['Content-Type', 'application/json']]), `{"message":${goJsonString(message)}}`, event);
+    sendWhole(server, item.id, framingOf(ask, 400, [['Content-Type', 'application/json']]), `{"message":${goJsonString(message)}}`, event);
   const node = scanned.type === 'ok' ? scanned.node : undefined;
   const level = node?.type === 'object' ? node.entries.findLast(([name]) => name.toLowerCase() === 'level')?.[1] : undefined;
   const isRead = node?.type === 'null' || (node?.type === 'object' && [undefined, 'null', 'string'].includes(level?.type));
@@ -162,7 +162,7 @@ function serveLogLevel(m: Parts, ask: Ask): void {
     return;
   }
   const text = level?.type === 'string' ? level.text : '';
-  if (LOG_LEVELS.test(text)) sendWhole(m, item.id, framingOf(ask, 204), '', event);
+  if (LOG_LEVELS.test(text)) sendWhole(server, item.id, framingOf(ask, 204), '', event);
   else refuse(`Invalid log level ${text}`);
 }
 
@@ -175,18 +175,18 @@ const UNIT_MICROS: Readonly<Record<string, number>> = { H: 3.6e9, M: 6e7, S: 1e6
 /** A certificate's name is nothing to the gateway, which asks the server in its own. */
 const NAMELESS = 'CommonName of client sending a request against gateway will be ignored and not used as expected';
 
-function serveGateway(m: Parts, ask: Ask): void {
+function serveGateway(server: ServerState, ask: ParsedHttpRequest): void {
   const { item, path } = ask;
-  if (m.machine.auth.isEnabled && headerOf(item, CERTIFICATE_MARK) !== '') {
-    sendPlainError(m, item.id, framingOf(ask, 400), NAMELESS, ask.event);
+  if (server.machine.auth.isEnabled && headerOf(item, CERTIFICATE_MARK) !== '') {
+    sendPlainError(server, item.id, framingOf(ask, 400), NAMELESS, ask.event);
     return;
   }
-  const isNewer = !versionRules(m.config).hasNewMethods && /\/(auth\/status|maintenance\/(?:downgrade|hashkv))$/.test(path);
+  const isNewer = !versionRules(server.config).hasNewMethods && /\/(auth\/status|maintenance\/(?:downgrade|hashkv))$/.test(path);
   const method = isNewer ? undefined : gatewayMethod(path);
-  const hasPlainErrors = !isGateway2(gatewayOf(m.config));
+  const hasPlainErrors = !isGateway2(gatewayOf(server.config));
   if (method === undefined) {
-    if (hasPlainErrors) sendPlainError(m, item.id, framingOf(ask, 404), 'Not Found', ask.event);
-    else refuseCall(m, ask, { code: Code.NotFound, message: 'Not Found' });
+    if (hasPlainErrors) sendPlainError(server, item.id, framingOf(ask, 404), 'Not Found', ask.event);
+    else refuseCall(server, ask, { code: Code.NotFound, message: 'Not Found' });
     return;
   }
   // The gateway's way around clients that can only send forms: it reads the form for itself, so that a POST of one has
@@ -194,21 +194,21 @@ function serveGateway(m: Parts, ask: Ask): void {
   const isForm = item.method === 'POST' && headerOf(item, 'content-type') === 'application/x-www-form-urlencoded';
   const override = isForm ? headerOf(item, 'x-http-method-override').toUpperCase() : '';
   if (item.method !== 'POST' || (override !== '' && override !== 'POST')) {
-    if (hasPlainErrors) sendPlainError(m, item.id, framingOf(ask, 405), 'Method Not Allowed', ask.event);
-    else refuseCall(m, ask, { code: Code.Unimplemented, message: 'Method Not Allowed' });
+    if (hasPlainErrors) sendPlainError(server, item.id, framingOf(ask, 405), 'Method Not Allowed', ask.event);
+    else refuseCall(server, ask, { code: Code.Unimplemented, message: 'Method Not Allowed' });
     return;
   }
   const timeout = headerOf(item, 'grpc-timeout');
   if (timeout !== '' && !GRPC_TIMEOUT.test(timeout)) {
-    refuseCall(m, ask, { code: Code.InvalidArgument, message: `invalid grpc-timeout: ${timeout}` });
+    refuseCall(server, ask, { code: Code.InvalidArgument, message: `invalid grpc-timeout: ${timeout}` });
     return;
   }
   // 0 is no limit.
   const micros = Number(timeout.slice(0, -1)) * (UNIT_MICROS[timeout.slice(-1)] ?? 0);
-  if (micros !== 0 && micros < 1) return refuseCall(m, ask, DEADLINE_EXCEEDED);
-  openGatewayCall(m, override === '' ? ask : { ...ask, item: { ...item, body: EMPTY_BYTES } }, method);
-  const deadline = m.out.now + Math.ceil(micros);
-  if (micros > 0 && Number.isSafeInteger(deadline)) m.calls.limit(item.id, simTime(deadline));
+  if (micros !== 0 && micros < 1) return refuseCall(server, ask, DEADLINE_EXCEEDED);
+  openGatewayCall(server, override === '' ? ask : { ...ask, item: { ...item, body: EMPTY_BYTES } }, method);
+  const deadline = server.out.now + Math.ceil(micros);
+  if (micros > 0 && Number.isSafeInteger(deadline)) server.calls.limit(item.id, simTime(deadline));
 }
 
 /**
@@ -236,18 +236,18 @@ function jsonValues(text: string): readonly string[] {
 }
 
 /** The gateway's own refusal, before there is a call. */
-function refuseCall(m: Parts, { item, event }: Ask, error: Pick<ApiError, 'code' | 'message'>): void {
-  const gateway = gatewayOf(m.config);
+function refuseCall(server: ServerState, { item, event }: ParsedHttpRequest, error: Pick<ApiError, 'code' | 'message'>): void {
+  const gateway = gatewayOf(server.config);
   const framing: Framing = { status: gatewayStatus(error.code, gateway), headers: [['Content-Type', 'application/json']] };
-  sendWhole(m, item.id, framing, errorBody(error, gateway), event);
+  sendWhole(server, item.id, framing, errorBody(error, gateway), event);
 }
 
-function openGatewayCall(m: Parts, ask: Ask, method: Method): void {
+function openGatewayCall(server: ServerState, ask: ParsedHttpRequest, method: Method): void {
   const { item, event } = ask;
   const text = fromUtf8(item.body);
   const isStream = method.kind !== 'unary';
   const [first = '', ...more] = isStream ? jsonValues(text) : [text];
-  const gateway = gatewayOf(m.config);
+  const gateway = gatewayOf(server.config);
   const isNewer = isGateway2(gateway);
   const read = (type: string, json: string): DecodeResult =>
     isNewer ? messageFromProtoJson(type, json, gateway === '3.5 of Debian') : messageFromJson(type, json);
@@ -256,7 +256,7 @@ function openGatewayCall(m: Parts, ask: Ask, method: Method): void {
   const isPassedOver = isNewer && method.kind === 'bidi' && decoded.type === 'error';
   if (decoded.type === 'error' && !isPassedOver) {
     const error = { code: isStream && !isNewer ? Code.Unknown : Code.InvalidArgument, message: decoded.message };
-    refuseCall(m, ask, error);
+    refuseCall(server, ask, error);
     return;
   }
   const token = headerOf(item, 'grpc-metadata-token') || headerOf(item, 'authorization') || headerOf(item, 'grpc-metadata-authorization');
@@ -267,23 +267,23 @@ function openGatewayCall(m: Parts, ask: Ask, method: Method): void {
   // What says nothing but defaults is empty on the wire, and still is a message.
   const isEmptyMessage = method.kind === 'bidi' && body.length === 0 && !isUnsaid;
   const requireLeader = headerOf(item, 'grpc-metadata-hasleader') === 'true';
-  openCall(m, { type: 'call', id: item.id, method: method.path, body, token, requireLeader, cause: item.cause }, http);
-  if (isEmptyMessage) onClientItem(m, { type: 'call-message', id: item.id, body, cause: event });
+  openCall(server, { type: 'call', id: item.id, method: method.path, body, token, requireLeader, cause: item.cause }, http);
+  if (isEmptyMessage) onClientItem(server, { type: 'call-message', id: item.id, body, cause: event });
   for (const value of isPassedOver ? [] : more) {
     const next = read(method.requestType, value);
     if (next.type === 'error') break; // the gateway stops reading there, and the stream goes on
-    onClientItem(m, { type: 'call-message', id: item.id, body: method.request.encode(next.message).finish(), cause: event });
+    onClientItem(server, { type: 'call-message', id: item.id, body: method.request.encode(next.message).finish(), cause: event });
   }
   // The gateway has sent all that it has to say.
-  if (method === LeaseService.LeaseKeepAlive) onClientItem(m, { type: 'call-half-close', id: item.id, cause: event });
+  if (method === LeaseService.LeaseKeepAlive) onClientItem(server, { type: 'call-half-close', id: item.id, cause: event });
 }
 
 /** Takes up what came before this member served. */
-export function releaseHeld(m: Parts): void {
-  if (!m.loop.isServing || m.held.length === 0) return;
-  for (const item of m.held.splice(0)) {
-    if (item.type === 'http') onHttp(m, item);
+export function releaseHeld(server: ServerState): void {
+  if (!server.loop.isServing || server.held.length === 0) return;
+  for (const item of server.held.splice(0)) {
+    if (item.type === 'http') onHttp(server, item);
     else if (item.type === 'call' || item.type === 'call-message' || item.type === 'call-half-close' || item.type === 'call-cancel')
-      onClientItem(m, item);
+      onClientItem(server, item);
   }
 }

@@ -17,56 +17,57 @@ import type { ClusterMember } from '#etcd/server/state/membership.ts';
 import type { CallRead } from '#etcd/server/state/reads.ts';
 import { spoiltRange } from '#etcd/server/kv/planted-faults.ts';
 import { warnOfSlowRead } from '#etcd/server/logging/slow-request.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 
 /** Does what a waiting read asked for, and answers it. */
-export function serveRead(m: Parts, read: CallRead): void {
+export function serveRead(server: ServerState, read: CallRead): void {
   const { call: id, body, event: cause } = read;
-  const call = m.calls.get(id);
+  const call = server.calls.get(id);
   if (call === undefined) return;
   switch (call.method) {
     case KVService.Range.path: {
-      if (isHeldUp(m, read)) return;
+      if (isHeldUp(server, read)) return;
       const request = RangeRequest.decode(body);
-      const refusal = call.http?.kind === 'health' || call.http?.kind === 'probe' ? undefined : refuseRead(m, call, { range: request });
-      if (refusal !== undefined) return fail(m, id, refusal, cause);
-      m.metrics.add('ranges');
-      const result = rangeIn(m.machine.kv, request);
-      m.metrics.worked('Range', result.ok, m.out.now - read.since);
-      warnOfSlowRead(m, read.since, { method: call.method, body }, result, cause);
-      if (result.ok) answer(m, id, KVService.Range, spoiltIfBroken(m, request, result.response, id), cause);
-      else fail(m, id, result.error, cause);
+      const refusal =
+        call.http?.kind === 'health' || call.http?.kind === 'probe' ? undefined : refuseRead(server, call, { range: request });
+      if (refusal !== undefined) return fail(server, id, refusal, cause);
+      server.metrics.add('ranges');
+      const result = rangeIn(server.machine.kv, request);
+      server.metrics.worked('Range', result.ok, server.out.now - read.since);
+      warnOfSlowRead(server, read.since, { method: call.method, body }, result, cause);
+      if (result.ok) answer(server, id, KVService.Range, spoiltIfBroken(server, request, result.response, id), cause);
+      else fail(server, id, result.error, cause);
       return;
     }
     case KVService.Txn.path: {
-      if (isHeldUp(m, read)) return;
-      const { kv, lessor } = m.machine;
+      if (isHeldUp(server, read)) return;
+      const { kv, lessor } = server.machine;
       const request = TxnRequest.decode(body);
-      const refusal = refuseRead(m, call, { txn: request });
-      if (refusal !== undefined) return fail(m, id, refusal, cause);
+      const refusal = refuseRead(server, call, { txn: request });
+      if (refusal !== undefined) return fail(server, id, refusal, cause);
       const result = applyTxn(kv, () => kv.writeTxn(), request, lessor);
-      warnOfSlowRead(m, read.since, { method: call.method, body }, result, cause);
-      if (result.ok) answer(m, id, KVService.Txn, result.response, cause);
-      else fail(m, id, result.error, cause);
+      warnOfSlowRead(server, read.since, { method: call.method, body }, result, cause);
+      if (result.ok) answer(server, id, KVService.Txn, result.response, cause);
+      else fail(server, id, result.error, cause);
       return;
     }
     case AuthService.Authenticate.path:
-      return authenticate(m, call, body, cause);
+      return authenticate(server, call, body, cause);
     case ClusterService.MemberList.path:
-      answerMembers(m, id, cause);
+      answerMembers(server, id, cause);
       return;
     default:
       assert(false, `no read of ${call.method}`);
   }
 }
 
-const spoiltIfBroken = (m: Parts, request: RangeRequest, response: RangeResponse, id: CallId): RangeResponse =>
-  m.config.broken.length === 0 ? response : spoiltRange(m, request, response, id.call);
+const spoiltIfBroken = (server: ServerState, request: RangeRequest, response: RangeResponse, id: CallId): RangeResponse =>
+  server.config.broken.length === 0 ? response : spoiltRange(server, request, response, id.call);
 
 /** While the backend is busy a read waits (apply/queue.ts). */
-function isHeldUp(m: Parts, read: CallRead): boolean {
-  if (m.loop.backend.type === 'idle') return false;
-  m.loop.blockedReads.push(read);
+function isHeldUp(server: ServerState, read: CallRead): boolean {
+  if (server.loop.backend.type === 'idle') return false;
+  server.loop.blockedReads.push(read);
   return true;
 }
 
@@ -78,7 +79,7 @@ export const toMemberMessage = (member: ClusterMember): MemberMessage => ({
   isLearner: member.isLearner,
 });
 
-export function answerMembers(m: Parts, id: CallId, cause: EventId): void {
-  const members = m.machine.cluster.list().map(toMemberMessage);
-  answer(m, id, ClusterService.MemberList, { header: headerWithoutRevision(m), members }, cause);
+export function answerMembers(server: ServerState, id: CallId, cause: EventId): void {
+  const members = server.machine.cluster.list().map(toMemberMessage);
+  answer(server, id, ClusterService.MemberList, { header: headerWithoutRevision(server), members }, cause);
 }

@@ -16,7 +16,7 @@ import { logLeadershipUnknown, stillLeads } from '#etcd/server/lease/sure-to-lea
 import { ignoreRevoke, revoke } from '#etcd/server/lease/expiry.ts';
 import { refuseRenewal, renewAsLeader } from '#etcd/server/lease/forwarding.ts';
 import { serveRead } from '#etcd/server/kv/local-reads.ts';
-import { coreOf, requestTimeoutMicros, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
 import { warnOfSlowRead } from '#etcd/server/logging/slow-request.ts';
 import type { PendingRead } from '#etcd/server/state/reads.ts';
 
@@ -29,127 +29,127 @@ const contextOf = (requestId: bigint): Bytes => new Writer(8).u64(requestId).fin
 const requestOf = (context: Bytes): bigint => (context.length === 8 ? new Reader(context.toReversed()).u64() : 0n);
 
 /** A call joins the next round. */
-export function requestRead(m: Parts, call: CallId, body: Bytes, cause: EventId): void {
-  const { reads } = m;
+export function requestRead(server: ServerState, call: CallId, body: Bytes, cause: EventId): void {
+  const { reads } = server;
   const request = reads.nextRequestId;
-  const event = m.out.emit('read-waiting', { client: call.client, call: call.call, request }, cause);
-  reads.next.push({ type: 'call', call, body: body.slice(), event, since: m.out.now });
+  const event = server.out.emit('read-waiting', { client: call.client, call: call.call, request }, cause);
+  reads.next.push({ type: 'call', call, body: body.slice(), event, since: server.out.now });
 }
 
 /**
  * Starts a round if reads wait and none is under way. Called once in a step, so that the reads of one instant share it.
  */
-export function startReadRound(m: Parts): void {
-  const { reads } = m;
+export function startReadRound(server: ServerState): void {
+  const { reads } = server;
   if (reads.phase.type !== 'idle' || reads.next.length === 0) return;
   const batch = reads.next;
   reads.next = [];
-  const { now } = m.out;
+  const { now } = server.out;
   const requestId = reads.nextRequestId;
   reads.phase = {
     type: 'asking',
     requestId,
     batch,
     retryAt: simTime(now + READ_INDEX_RETRY_MICROS),
-    deadline: simTime(now + requestTimeoutMicros(m)),
+    deadline: simTime(now + requestTimeoutMicros(server)),
   };
-  m.raft.readIndex(contextOf(requestId));
+  server.raft.readIndex(contextOf(requestId));
   // Another member is asked, and the core says nothing of it: its question comes from the newest read of the round.
-  if (coreOf(m).lead !== m.self) m.out.lastRaft = batch.at(-1)?.event;
+  if (coreOf(server).lead !== server.self) server.out.lastRaft = batch.at(-1)?.event;
 }
 
 /** The core names an index that is safe. */
-export function onReadState(m: Parts, state: ReadState, cause: EventId): void {
-  const { reads } = m;
+export function onReadState(server: ServerState, state: ReadState, cause: EventId): void {
+  const { reads } = server;
   const { phase } = reads;
   const requestId = requestOf(state.context);
-  const event = m.out.emit('read-confirmed', { request: requestId, index: state.index }, cause);
+  const event = server.out.emit('read-confirmed', { request: requestId, index: state.index }, cause);
   if (phase.type !== 'asking') return;
   if (phase.requestId !== requestId) {
-    m.metrics.add('slowReadIndexes');
-    m.out.log('read-index-stale', { 'sent-request-id': formatId(phase.requestId), 'received-request-id': formatId(requestId) }, event);
+    server.metrics.add('slowReadIndexes');
+    server.out.log('read-index-stale', { 'sent-request-id': formatId(phase.requestId), 'received-request-id': formatId(requestId) }, event);
     return;
   }
   reads.phase = { type: 'applying', requestId, index: state.index, event, batch: phase.batch };
-  onAppliedForReads(m);
+  onAppliedForReads(server);
 }
 
 /** Serves the round whose index is applied now. */
-export function onAppliedForReads(m: Parts): void {
-  const { phase } = m.reads;
-  if (phase.type !== 'applying' || m.machine.appliedIndex < phase.index) return;
-  endRound(m);
-  for (const read of phase.batch) onConfirmed(m, read, phase.event);
+export function onAppliedForReads(server: ServerState): void {
+  const { phase } = server.reads;
+  if (phase.type !== 'applying' || server.machine.appliedIndex < phase.index) return;
+  endRound(server);
+  for (const read of phase.batch) onConfirmed(server, read, phase.event);
 }
 
-function onConfirmed(m: Parts, read: PendingRead, event: EventId): void {
+function onConfirmed(server: ServerState, read: PendingRead, event: EventId): void {
   switch (read.type) {
     case 'call':
-      return serveRead(m, { ...read, event });
+      return serveRead(server, { ...read, event });
     case 'revoke':
-      return stillLeads(m, event) ? revoke(m, read.leases, event) : ignoreRevoke(m, event);
+      return stillLeads(server, event) ? revoke(server, read.leases, event) : ignoreRevoke(server, event);
     case 'renew':
-      return stillLeads(m, event) ? renewAsLeader(m, read.call, read.lease, event) : refuseRenewal(m, read.call, event);
+      return stillLeads(server, event) ? renewAsLeader(server, read.call, read.lease, event) : refuseRenewal(server, read.call, event);
   }
 }
 
 /** The leader changed: the index asked for may never come (etcd: ErrLeaderChanged). */
-export function onLeaderChangedForReads(m: Parts, cause: EventId): void {
-  const { phase } = m.reads;
-  if (phase.type === 'asking') failRound(m, phase.batch, ERRORS.LeaderChanged, cause);
-  else if (phase.type === 'idle') m.reads.nextRequestId = m.ids.next();
+export function onLeaderChangedForReads(server: ServerState, cause: EventId): void {
+  const { phase } = server.reads;
+  if (phase.type === 'asking') failRound(server, phase.batch, ERRORS.LeaderChanged, cause);
+  else if (phase.type === 'idle') server.reads.nextRequestId = server.ids.next();
 }
 
 /** Asks again: the first commit of a leader's term has made an answer possible (etcd 3.5). */
-export function askAgain(m: Parts): void {
-  const { phase } = m.reads;
-  if (phase.type === 'asking') m.raft.readIndex(contextOf(phase.requestId));
+export function askAgain(server: ServerState): void {
+  const { phase } = server.reads;
+  if (phase.type === 'asking') server.raft.readIndex(contextOf(phase.requestId));
 }
 
 /** Retries and gives up. */
-export function onReadTimers(m: Parts, cause: EventId): void {
-  const { phase } = m.reads;
+export function onReadTimers(server: ServerState, cause: EventId): void {
+  const { phase } = server.reads;
   if (phase.type !== 'asking') return;
-  const { now } = m.out;
+  const { now } = server.out;
   if (now >= phase.deadline) {
-    m.metrics.add('slowReadIndexes');
-    m.metrics.add('readIndexesFailed');
-    m.out.log('read-index-timeout', { timeout: '7s' }, cause);
-    failRound(m, phase.batch, ERRORS.Timeout, cause);
+    server.metrics.add('slowReadIndexes');
+    server.metrics.add('readIndexesFailed');
+    server.out.log('read-index-timeout', { timeout: '7s' }, cause);
+    failRound(server, phase.batch, ERRORS.Timeout, cause);
   } else if (now >= phase.retryAt) {
-    m.out.log('read-index-retry', { 'sent-request-id': formatId(phase.requestId), 'retry-timeout': '500ms' }, cause);
-    m.raft.readIndex(contextOf(phase.requestId));
-    m.reads.phase = { ...phase, retryAt: simTime(now + READ_INDEX_RETRY_MICROS) };
+    server.out.log('read-index-retry', { 'sent-request-id': formatId(phase.requestId), 'retry-timeout': '500ms' }, cause);
+    server.raft.readIndex(contextOf(phase.requestId));
+    server.reads.phase = { ...phase, retryAt: simTime(now + READ_INDEX_RETRY_MICROS) };
   }
 }
 
 /** When {@link onReadTimers} has something to do. */
-export function nextReadTimer(m: Parts): SimTime | undefined {
-  const { phase } = m.reads;
+export function nextReadTimer(server: ServerState): SimTime | undefined {
+  const { phase } = server.reads;
   return phase.type === 'asking' ? simTime(Math.min(phase.retryAt, phase.deadline)) : undefined;
 }
 
-function endRound(m: Parts): void {
-  m.reads.phase = { type: 'idle' };
-  m.reads.nextRequestId = m.ids.next();
+function endRound(server: ServerState): void {
+  server.reads.phase = { type: 'idle' };
+  server.reads.nextRequestId = server.ids.next();
 }
 
-function failRound(m: Parts, batch: readonly PendingRead[], error: ApiError, cause: EventId): void {
-  endRound(m);
-  for (const read of batch) onUnconfirmed(m, read, error, cause);
+function failRound(server: ServerState, batch: readonly PendingRead[], error: ApiError, cause: EventId): void {
+  endRound(server);
+  for (const read of batch) onUnconfirmed(server, read, error, cause);
 }
 
-function onUnconfirmed(m: Parts, read: PendingRead, error: ApiError, cause: EventId): void {
-  if (read.type !== 'call') logLeadershipUnknown(m, error.message, cause);
+function onUnconfirmed(server: ServerState, read: PendingRead, error: ApiError, cause: EventId): void {
+  if (read.type !== 'call') logLeadershipUnknown(server, error.message, cause);
   switch (read.type) {
     case 'call': {
-      const method = m.calls.get(read.call)?.method;
-      if (method !== undefined) warnOfSlowRead(m, read.since, { method, body: read.body }, { error }, cause);
-      return fail(m, read.call, error, cause);
+      const method = server.calls.get(read.call)?.method;
+      if (method !== undefined) warnOfSlowRead(server, read.since, { method, body: read.body }, { error }, cause);
+      return fail(server, read.call, error, cause);
     }
     case 'revoke':
-      return ignoreRevoke(m, cause);
+      return ignoreRevoke(server, cause);
     case 'renew':
-      return refuseRenewal(m, read.call, cause);
+      return refuseRenewal(server, read.call, cause);
   }
 }

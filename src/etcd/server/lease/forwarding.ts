@@ -16,7 +16,7 @@ import type { CallId } from '#etcd/server/contract/step.ts';
 import { isSureToLead } from '#etcd/server/lease/sure-to-lead.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 import { answerAtOnce, answerLeaseQuestion, renewAfterClearing, tellClient } from '#etcd/server/lease/renewal.ts';
-import { coreOf, requestTimeoutMicros, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
 
 /** First byte of these messages: no Raft message begins with it. */
 export const LEASE_MESSAGE = 0xf0;
@@ -78,14 +78,14 @@ function decode(bytes: Bytes): LeaseMessage {
   }
 }
 
-function send(m: Parts, to: NodeId, kind: string, message: LeaseMessage, cause: EventId): void {
+function send(server: ServerState, to: NodeId, kind: string, message: LeaseMessage, cause: EventId): void {
   const bytes = encode(message);
-  const event = m.out.emit(
+  const event = server.out.emit(
     'message-sent',
     {
       to,
       message: kind,
-      term: coreOf(m).term,
+      term: coreOf(server).term,
       logTerm: 0,
       index: 0,
       entries: 0,
@@ -95,44 +95,44 @@ function send(m: Parts, to: NodeId, kind: string, message: LeaseMessage, cause: 
     },
     cause,
   );
-  m.metrics.sent(to, bytes.length);
-  m.out.send(to, kind, bytes, event);
+  server.metrics.sent(to, bytes.length);
+  server.out.send(to, kind, bytes, event);
 }
 
 /** Asks the leader on behalf of a client, as soon as there is one, until the request's time is over. */
-export function forwardToLeader(m: Parts, call: OpenCall, question: LeaseQuestion): void {
-  m.forwarded.push({ call: call.id, deadline: simTime(m.out.now + requestTimeoutMicros(m)), question, isSent: false });
-  askLeader(m, call.event);
+export function forwardToLeader(server: ServerState, call: OpenCall, question: LeaseQuestion): void {
+  server.forwarded.push({ call: call.id, deadline: simTime(server.out.now + requestTimeoutMicros(server)), question, isSent: false });
+  askLeader(server, call.event);
 }
 
 /** The leader answers a client of its own; it makes sure that it leads before it renews (EtcdServer.LeaseRenew). */
-export function answerOwn(m: Parts, call: CallId, question: LeaseQuestion, cause: EventId): void {
-  if (question.type === 'renew' && !isSureToLead(m))
-    m.reads.next.push({ type: 'renew', call, lease: leaseId(question.id), event: cause, since: m.out.now });
-  else answerAsLeader(m, call, question, cause);
+export function answerOwn(server: ServerState, call: CallId, question: LeaseQuestion, cause: EventId): void {
+  if (question.type === 'renew' && !isSureToLead(server))
+    server.reads.next.push({ type: 'renew', call, lease: leaseId(question.id), event: cause, since: server.out.now });
+  else answerAsLeader(server, call, question, cause);
 }
 
-function answerAsLeader(m: Parts, call: CallId, question: LeaseQuestion, cause: EventId): void {
-  const fact = answerLeaseQuestion(m, question, { from: m.self, call });
-  if (fact !== undefined) tell(m, call, fact, cause);
+function answerAsLeader(server: ServerState, call: CallId, question: LeaseQuestion, cause: EventId): void {
+  const fact = answerLeaseQuestion(server, question, { from: server.self, call });
+  if (fact !== undefined) tell(server, call, fact, cause);
 }
 
 /** It is confirmed that this member leads. */
-export function renewAsLeader(m: Parts, call: CallId, id: LeaseId, cause: EventId): void {
-  const open = m.calls.get(call);
+export function renewAsLeader(server: ServerState, call: CallId, id: LeaseId, cause: EventId): void {
+  const open = server.calls.get(call);
   if (open === undefined) return;
-  if (m.machine.lessor.isPrimary) answerAsLeader(m, call, { type: 'renew', id }, cause);
-  else forwardToLeader(m, open, { type: 'renew', id });
+  if (server.machine.lessor.isPrimary) answerAsLeader(server, call, { type: 'renew', id }, cause);
+  else forwardToLeader(server, open, { type: 'renew', id });
 }
 
 /** It does not lead, or does not know: the client is to ask another member. */
-export function refuseRenewal(m: Parts, call: CallId, cause: EventId): void {
+export function refuseRenewal(server: ServerState, call: CallId, cause: EventId): void {
   // What the stream asked behind it is not looked at any more.
-  for (let at = m.forwarded.length; at-- > 0;) {
-    const waiting = m.forwarded[at];
-    if (waiting !== undefined && callKey(waiting.call) === callKey(call)) m.forwarded.splice(at, 1);
+  for (let at = server.forwarded.length; at-- > 0;) {
+    const waiting = server.forwarded[at];
+    if (waiting !== undefined && callKey(waiting.call) === callKey(call)) server.forwarded.splice(at, 1);
   }
-  fail(m, call, NOT_PRIMARY, cause);
+  fail(server, call, NOT_PRIMARY, cause);
 }
 
 /** What the lessor says is passed on as it is. */
@@ -142,122 +142,124 @@ export const NOT_PRIMARY = { code: Code.Unknown, message: 'not a primary lessor'
  * Sends the questions that the present leader has not got; one that has become the leader itself answers. Called with
  * each tick.
  */
-export function askLeader(m: Parts, cause: EventId): void {
-  const { lead } = coreOf(m);
-  const present = m.forwarded.slice(); // an answer takes itself out of the list
+export function askLeader(server: ServerState, cause: EventId): void {
+  const { lead } = coreOf(server);
+  const present = server.forwarded.slice(); // an answer takes itself out of the list
   for (const waiting of present) {
     const { question, isSent, call } = waiting;
-    if (question === undefined || isSent === true || isHeldHere(m, call)) continue; // a stream's requests are served one by one
-    const at = m.forwarded.indexOf(waiting);
-    if (m.machine.lessor.isPrimary) {
-      m.forwarded.splice(at, 1);
-      answerOwn(m, call, question, cause);
-    } else if (lead !== NO_NODE && lead !== m.self) {
-      m.forwarded[at] = { ...waiting, isSent: true };
-      send(m, lead, 'LeaseQuestion', { type: 'question', from: m.self, call, question }, cause);
+    if (question === undefined || isSent === true || isHeldHere(server, call)) continue; // a stream's requests are served one by one
+    const at = server.forwarded.indexOf(waiting);
+    if (server.machine.lessor.isPrimary) {
+      server.forwarded.splice(at, 1);
+      answerOwn(server, call, question, cause);
+    } else if (lead !== NO_NODE && lead !== server.self) {
+      server.forwarded[at] = { ...waiting, isSent: true };
+      send(server, lead, 'LeaseQuestion', { type: 'question', from: server.self, call, question }, cause);
     }
   }
 }
 
 /** Another leads: what the one before was asked is asked again with the next tick. */
-export function askAnew(m: Parts): void {
-  for (const [i, waiting] of m.forwarded.entries()) if (waiting.question !== undefined) m.forwarded[i] = { ...waiting, isSent: false };
+export function askAnew(server: ServerState): void {
+  for (const [i, waiting] of server.forwarded.entries())
+    if (waiting.question !== undefined) server.forwarded[i] = { ...waiting, isSent: false };
 }
 
 /** A client that says no more has its stream ended with the last answer. */
-function tell(m: Parts, id: CallId, fact: LeaseFact, cause: EventId): void {
-  tellClient(m, id, fact, cause);
-  if (m.calls.get(id)?.halfClosed === true && !isWaiting(m, id)) fail(m, id, { code: Code.OK, message: '' }, cause);
+function tell(server: ServerState, id: CallId, fact: LeaseFact, cause: EventId): void {
+  tellClient(server, id, fact, cause);
+  if (server.calls.get(id)?.halfClosed === true && !isWaiting(server, id)) fail(server, id, { code: Code.OK, message: '' }, cause);
 }
 
 /**
  * Whether a call waits for the leader's word, for what is committed to be applied, or for a checkpoint to be cleared.
  */
-export const isWaiting = (m: Parts, id: CallId): boolean =>
-  m.forwarded.some(({ call }) => callKey(call) === callKey(id)) || isHeldHere(m, id);
+export const isWaiting = (server: ServerState, id: CallId): boolean =>
+  server.forwarded.some(({ call }) => callKey(call) === callKey(id)) || isHeldHere(server, id);
 
-const isHeldHere = (m: Parts, id: CallId): boolean =>
-  m.leaseWaits.some(({ from, call }) => from === m.self && callKey(call) === callKey(id)) ||
-  m.proposals.isRenewing(id, m.self) ||
-  m.reads.isRenewing(id);
+const isHeldHere = (server: ServerState, id: CallId): boolean =>
+  server.leaseWaits.some(({ from, call }) => from === server.self && callKey(call) === callKey(id)) ||
+  server.proposals.isRenewing(id, server.self) ||
+  server.reads.isRenewing(id);
 
 /** What is applied now answers the questions that waited for it. */
-export function onAppliedForLeases(m: Parts): void {
-  while (m.leaseWaits[0] !== undefined && m.leaseWaits[0].index <= m.machine.appliedIndex) {
-    const waiting = m.leaseWaits.shift();
-    if (waiting !== undefined) answerWait(m, waiting, m.out.cause);
+export function onAppliedForLeases(server: ServerState): void {
+  while (server.leaseWaits[0] !== undefined && server.leaseWaits[0].index <= server.machine.appliedIndex) {
+    const waiting = server.leaseWaits.shift();
+    if (waiting !== undefined) answerWait(server, waiting, server.out.cause);
   }
 }
 
-function answerWait(m: Parts, { question, from, call }: LeaseWait, cause: EventId): void {
-  const fact = m.machine.lessor.isPrimary ? answerAtOnce(m, question, { from, call }) : 'not-leader';
+function answerWait(server: ServerState, { question, from, call }: LeaseWait, cause: EventId): void {
+  const fact = server.machine.lessor.isPrimary ? answerAtOnce(server, question, { from, call }) : 'not-leader';
   if (fact === undefined) return; // it is told later
-  if (from !== m.self) return reply(m, from, call, fact, cause);
-  const open = m.calls.get(call);
-  if (fact !== 'not-leader') tell(m, call, fact, cause);
-  else if (open !== undefined) forwardToLeader(m, open, question);
-  askLeader(m, cause);
+  if (from !== server.self) return reply(server, from, call, fact, cause);
+  const open = server.calls.get(call);
+  if (fact !== 'not-leader') tell(server, call, fact, cause);
+  else if (open !== undefined) forwardToLeader(server, open, question);
+  askLeader(server, cause);
 }
 
 /** What is committed was not applied in time. A client of another member is told by that one, whose time goes on. */
-function giveUpWaits(m: Parts, cause: EventId): void {
-  while (m.leaseWaits[0] !== undefined && m.leaseWaits[0].deadline <= m.out.now) {
-    const late = m.leaseWaits.shift();
+function giveUpWaits(server: ServerState, cause: EventId): void {
+  while (server.leaseWaits[0] !== undefined && server.leaseWaits[0].deadline <= server.out.now) {
+    const late = server.leaseWaits.shift();
     if (late === undefined) return;
-    if (late.from === m.self) fail(m, late.call, ERRORS.TimeoutWaitAppliedIndex, cause);
-    else reply(m, late.from, late.call, 'not-leader', cause);
+    if (late.from === server.self) fail(server, late.call, ERRORS.TimeoutWaitAppliedIndex, cause);
+    else reply(server, late.from, late.call, 'not-leader', cause);
   }
 }
 
-function reply(m: Parts, to: NodeId, call: CallId, fact: LeaseFact | 'not-leader', cause: EventId): void {
-  const message: LeaseMessage = fact === 'not-leader' ? { type: fact, from: m.self, call } : { type: 'answer', from: m.self, call, fact };
-  send(m, to, 'LeaseAnswer', message, cause);
+function reply(server: ServerState, to: NodeId, call: CallId, fact: LeaseFact | 'not-leader', cause: EventId): void {
+  const message: LeaseMessage =
+    fact === 'not-leader' ? { type: fact, from: server.self, call } : { type: 'answer', from: server.self, call, fact };
+  send(server, to, 'LeaseAnswer', message, cause);
 }
 
 type Renewal = Extract<Waiter, { readonly type: 'renewal' }>;
 
 /** A checkpoint is cleared: whoever renews the lease hears of it. */
-export function finishRenewal(m: Parts, { from, call, lease }: Renewal, cause: EventId): void {
-  const fact = renewAfterClearing(m, lease);
-  if (from !== m.self) return reply(m, from, call, fact ?? 'not-leader', cause);
-  const open = m.calls.get(call);
-  if (fact !== undefined) tell(m, call, fact, cause);
-  else if (open !== undefined) forwardToLeader(m, open, { type: 'renew', id: lease });
-  askLeader(m, cause);
+export function finishRenewal(server: ServerState, { from, call, lease }: Renewal, cause: EventId): void {
+  const fact = renewAfterClearing(server, lease);
+  if (from !== server.self) return reply(server, from, call, fact ?? 'not-leader', cause);
+  const open = server.calls.get(call);
+  if (fact !== undefined) tell(server, call, fact, cause);
+  else if (open !== undefined) forwardToLeader(server, open, { type: 'renew', id: lease });
+  askLeader(server, cause);
 }
 
 /** It was not cleared in time. A client of another member is told by that one, whose time is over too. */
-export function failRenewal(m: Parts, { from, call }: Renewal, error: Pick<ApiError, 'code' | 'message'>, cause: EventId): void {
-  if (from === m.self) fail(m, call, error, cause);
+export function failRenewal(server: ServerState, { from, call }: Renewal, error: Pick<ApiError, 'code' | 'message'>, cause: EventId): void {
+  if (from === server.self) fail(server, call, error, cause);
 }
 
 /** A lease message came. @throws DecodeError */
-export function onLeaseMessage(m: Parts, bytes: Bytes, cause: EventId): void {
+export function onLeaseMessage(server: ServerState, bytes: Bytes, cause: EventId): void {
   const message = decode(bytes);
   if (message.type === 'question') {
     const { from, call, question } = message;
-    const fact = m.machine.lessor.isPrimary ? answerLeaseQuestion(m, question, { from, call }) : 'not-leader';
-    if (fact !== undefined) reply(m, from, call, fact, cause); // else it is told later
+    const fact = server.machine.lessor.isPrimary ? answerLeaseQuestion(server, question, { from, call }) : 'not-leader';
+    if (fact !== undefined) reply(server, from, call, fact, cause); // else it is told later
     return;
   }
-  const at = m.forwarded.findIndex(({ call, isSent }) => isSent === true && callKey(call) === callKey(message.call));
-  const waiting = m.forwarded[at];
+  const at = server.forwarded.findIndex(({ call, isSent }) => isSent === true && callKey(call) === callKey(message.call));
+  const waiting = server.forwarded[at];
   if (waiting === undefined) return;
   if (message.type === 'not-leader') {
-    m.forwarded[at] = { ...waiting, isSent: false }; // asked again with the next tick
+    server.forwarded[at] = { ...waiting, isSent: false }; // asked again with the next tick
     return;
   }
-  m.forwarded.splice(at, 1);
-  tell(m, message.call, message.fact, cause);
+  server.forwarded.splice(at, 1);
+  tell(server, message.call, message.fact, cause);
 }
 
 /** Gives up what the leader did not answer. */
-export function onForwardTimers(m: Parts, cause: EventId): void {
-  giveUpWaits(m, cause);
-  while (m.forwarded[0] !== undefined && m.forwarded[0].deadline <= m.out.now) {
-    const late = m.forwarded.shift();
+export function onForwardTimers(server: ServerState, cause: EventId): void {
+  giveUpWaits(server, cause);
+  while (server.forwarded[0] !== undefined && server.forwarded[0].deadline <= server.out.now) {
+    const late = server.forwarded.shift();
     if (late === undefined) return;
-    const hasNobody = late.question !== undefined && coreOf(m).lead === NO_NODE;
-    fail(m, late.call, hasNobody ? ERRORS.NoLeader : ERRORS.Timeout, cause);
+    const hasNobody = late.question !== undefined && coreOf(server).lead === NO_NODE;
+    fail(server, late.call, hasNobody ? ERRORS.NoLeader : ERRORS.Timeout, cause);
   }
 }

@@ -10,7 +10,7 @@ import { CHECKPOINT_BATCH, type LeaseCheckpointView } from '#etcd/lease/lessor.t
 import { proposeOwn } from '#etcd/server/proposals/propose.ts';
 import { answer, headerOf, stream } from '#etcd/server/answers/answer.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 
 const APPLY_TIMEOUT_MICROS = 1_000_000;
 
@@ -20,10 +20,10 @@ const APPLY_TIMEOUT_MICROS = 1_000_000;
  * @returns undefined if it comes later: by `onAppliedForLeases`, or, for a renewal that has to clear a checkpoint, when
  * that is applied
  */
-export function answerLeaseQuestion(m: Parts, question: LeaseQuestion, asker: Asker): LeaseFact | undefined {
-  const index = m.loop.knownCommit;
-  if (m.machine.appliedIndex >= index) return answerAtOnce(m, question, asker);
-  m.leaseWaits.push({ question, ...asker, index, deadline: simTime(m.out.now + APPLY_TIMEOUT_MICROS) });
+export function answerLeaseQuestion(server: ServerState, question: LeaseQuestion, asker: Asker): LeaseFact | undefined {
+  const index = server.loop.knownCommit;
+  if (server.machine.appliedIndex >= index) return answerAtOnce(server, question, asker);
+  server.leaseWaits.push({ question, ...asker, index, deadline: simTime(server.out.now + APPLY_TIMEOUT_MICROS) });
   return undefined;
 }
 
@@ -31,25 +31,25 @@ export function answerLeaseQuestion(m: Parts, question: LeaseQuestion, asker: As
  * @returns undefined for a renewal that has to clear a checkpoint: it takes place when that is applied, by
  * {@link renewAfterClearing} (Lessor.Renew)
  */
-export function answerAtOnce(m: Parts, question: LeaseQuestion, asker: Asker): LeaseFact | undefined {
-  const { lessor } = m.machine;
+export function answerAtOnce(server: ServerState, question: LeaseQuestion, asker: Asker): LeaseFact | undefined {
+  const { lessor } = server.machine;
   const id = leaseId(question.id);
   if (question.type === 'renew') {
-    if (!lessor.mustClearCheckpoint(id, m.out.now)) return renew(m, question.id);
+    if (!lessor.mustClearCheckpoint(id, server.out.now)) return renew(server, question.id);
     const waiter = { type: 'renewal', lease: question.id, ...asker } as const;
-    proposeOwn(m, { leaseCheckpoint: { checkpoints: [{ ID: question.id, remainingTTL: 0n }] } }, m.out.cause, waiter);
+    proposeOwn(server, { leaseCheckpoint: { checkpoints: [{ ID: question.id, remainingTTL: 0n }] } }, server.out.cause, waiter);
     return undefined;
   }
   const lease = lessor.get(id);
   if (lease === undefined) return { type: 'remaining', id: question.id, ttl: -1n, granted: 0n, keys: [] };
   const left =
-    lease.expiresAt === undefined ? lease.ttl : BigInt(Math.max(Math.floor((lease.expiresAt - m.out.now) / MICROS_PER_SECOND), -1));
+    lease.expiresAt === undefined ? lease.ttl : BigInt(Math.max(Math.floor((lease.expiresAt - server.out.now) / MICROS_PER_SECOND), -1));
   return { type: 'remaining', id: question.id, ttl: left, granted: lease.ttl, keys: question.withKeys ? lease.keys : [] };
 }
 
-function renew(m: Parts, id: bigint): LeaseFact {
-  const ttl = m.machine.lessor.renew(leaseId(id), m.out.now);
-  if (ttl !== undefined) m.metrics.add('leasesRenewed');
+function renew(server: ServerState, id: bigint): LeaseFact {
+  const ttl = server.machine.lessor.renew(leaseId(id), server.out.now);
+  if (ttl !== undefined) server.metrics.add('leasesRenewed');
   return { type: 'renewed', id, ttl: ttl ?? 0n };
 }
 
@@ -58,32 +58,33 @@ function renew(m: Parts, id: bigint): LeaseFact {
  * @returns undefined if this member does not lead any more. Deviation: etcd's then renews a lease that counts nowhere,
  * and says that it is renewed
  */
-export const renewAfterClearing = (m: Parts, id: bigint): LeaseFact | undefined => (m.machine.lessor.isPrimary ? renew(m, id) : undefined);
+export const renewAfterClearing = (server: ServerState, id: bigint): LeaseFact | undefined =>
+  server.machine.lessor.isPrimary ? renew(server, id) : undefined;
 
 /** Tells the others through the log how much is left of leases, so many in an entry. */
-export function proposeCheckpoints(m: Parts, due: readonly LeaseCheckpointView[], cause: EventId): void {
+export function proposeCheckpoints(server: ServerState, due: readonly LeaseCheckpointView[], cause: EventId): void {
   for (let at = 0; at < due.length; at += CHECKPOINT_BATCH) {
     const checkpoints = due.slice(at, at + CHECKPOINT_BATCH).map(({ id, remaining }) => ({ ID: id, remainingTTL: remaining }));
-    proposeOwn(m, { leaseCheckpoint: { checkpoints } }, cause);
+    proposeOwn(server, { leaseCheckpoint: { checkpoints } }, cause);
   }
 }
 
 /** Passes the leader's word on to the client. */
-export function tellClient(m: Parts, id: CallId, fact: LeaseFact, cause: EventId): void {
-  const call = m.calls.get(id);
+export function tellClient(server: ServerState, id: CallId, fact: LeaseFact, cause: EventId): void {
+  const call = server.calls.get(id);
   if (call === undefined) return;
-  const header = headerOf(m, 0n);
+  const header = headerOf(server, 0n);
   if (fact.type === 'renewed') {
-    const event = m.out.emit(
+    const event = server.out.emit(
       'request-answered',
       { client: id.client, call: id.call, code: 0, message: '', revision: Number(header.revision) },
       cause,
     );
-    stream(m, call, LeaseService.LeaseKeepAlive, { header, ID: fact.id, TTL: fact.ttl }, event);
+    stream(server, call, LeaseService.LeaseKeepAlive, { header, ID: fact.id, TTL: fact.ttl }, event);
     return;
   }
   answer(
-    m,
+    server,
     id,
     LeaseService.LeaseTimeToLive,
     { header, ID: fact.id, TTL: fact.ttl, grantedTTL: fact.granted, keys: fact.keys.map((key) => Uint8Array.from(key)) },

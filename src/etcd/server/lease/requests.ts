@@ -13,35 +13,35 @@ import { refuseKeysOfLease } from '#etcd/server/auth/permissions.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { answerOwn, forwardToLeader, isWaiting } from '#etcd/server/lease/forwarding.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 
 /** Opens the stream, maybe with a first request. */
-export function openLeaseKeepAlive(m: Parts, call: OpenCall, body: Bytes): void {
-  if (body.length > 0) leaseKeepAlive(m, call, body);
+export function openLeaseKeepAlive(server: ServerState, call: OpenCall, body: Bytes): void {
+  if (body.length > 0) leaseKeepAlive(server, call, body);
 }
 
-export function leaseKeepAlive(m: Parts, call: OpenCall, body: Bytes): void {
+export function leaseKeepAlive(server: ServerState, call: OpenCall, body: Bytes): void {
   const { ID: id } = LeaseKeepAliveRequest.decode(body);
-  const refusal = refuseRenewal(m, call, id);
-  if (refusal === undefined) ask(m, call, { type: 'renew', id });
-  else fail(m, call.id, refusal, call.event);
+  const refusal = refuseRenewal(server, call, id);
+  if (refusal === undefined) ask(server, call, { type: 'renew', id });
+  else fail(server, call.id, refusal, call.event);
 }
 
-export function leaseTimeToLive(m: Parts, call: OpenCall, body: Bytes): void {
+export function leaseTimeToLive(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = LeaseTimeToLiveRequest.decode(body);
-  const refusal = request.keys && versionRules(m.config).guardsKeysOfLeases ? refuseKeysOfLease(m, call, request.ID) : undefined;
-  if (refusal !== undefined) return fail(m, call.id, refusal, call.event);
-  ask(m, call, { type: 'remaining', id: request.ID, withKeys: request.keys });
+  const refusal = request.keys && versionRules(server.config).guardsKeysOfLeases ? refuseKeysOfLease(server, call, request.ID) : undefined;
+  if (refusal !== undefined) return fail(server, call.id, refusal, call.event);
+  ask(server, call, { type: 'remaining', id: request.ID, withKeys: request.keys });
 }
 
-function ask(m: Parts, call: OpenCall, question: LeaseQuestion): void {
-  if (!m.machine.lessor.isPrimary || isWaiting(m, call.id)) return forwardToLeader(m, call, question);
-  answerOwn(m, call.id, question, call.event);
+function ask(server: ServerState, call: OpenCall, question: LeaseQuestion): void {
+  if (!server.machine.lessor.isPrimary || isWaiting(server, call.id)) return forwardToLeader(server, call, question);
+  answerOwn(server, call.id, question, call.event);
 }
 
-export function leaseList(m: Parts, call: OpenCall): void {
-  const refusal = refuseLeaseList(m, call);
-  if (refusal !== undefined) return fail(m, call.id, refusal, call.event);
-  const leases = m.machine.lessor.list().map(({ id }) => ({ ID: BigInt(id) }));
-  answer(m, call.id, LeaseService.LeaseLeases, { header: undefined, leases }, call.event);
+export function leaseList(server: ServerState, call: OpenCall): void {
+  const refusal = refuseLeaseList(server, call);
+  if (refusal !== undefined) return fail(server, call.id, refusal, call.event);
+  const leases = server.machine.lessor.list().map(({ id }) => ({ ID: BigInt(id) }));
+  answer(server, call.id, LeaseService.LeaseLeases, { header: undefined, leases }, call.event);
 }

@@ -7,24 +7,24 @@
  */
 
 import type { EventId } from '#base/brand.ts';
-import { coreOf, isLeader, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, isLeader, type ServerState } from '#etcd/server/state/parts.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /** Ticks without which a loop counts as standing still (EtcdServer.isActive). */
 const ACTIVE_TICKS = 3;
 
 /** Whether it need not ask before it decides. */
-export const isSureToLead = (m: Parts): boolean =>
-  !versionRules(m.config).confirmsLeadership || m.out.now < m.loop.tickedAt + ACTIVE_TICKS * m.config.heartbeatMicros;
+export const isSureToLead = (server: ServerState): boolean =>
+  !versionRules(server.config).confirmsLeadership || server.out.now < server.loop.tickedAt + ACTIVE_TICKS * server.config.heartbeatMicros;
 
 /** The index that was asked for is applied here: whether this member leads. */
-export function stillLeads(m: Parts, cause: EventId): boolean {
-  if (isLeader(m)) return true;
-  m.out.log('not-the-leader', { 'local-member-id': m.self, lead: coreOf(m).lead }, cause);
+export function stillLeads(server: ServerState, cause: EventId): boolean {
+  if (isLeader(server)) return true;
+  server.out.log('not-the-leader', { 'local-member-id': server.self, lead: coreOf(server).lead }, cause);
   return false;
 }
 
 /** Nobody confirmed it. */
-export function logLeadershipUnknown(m: Parts, error: string, cause: EventId): void {
-  m.out.log('leadership-unknown', { error }, cause);
+export function logLeadershipUnknown(server: ServerState, error: string, cause: EventId): void {
+  server.out.log('leadership-unknown', { error }, cause);
 }

@@ -24,7 +24,7 @@ import type { ApiError } from '#etcd/api/errors.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { EventId, SimTime } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import type { MessageCodec } from '#etcd/api/wire.ts';
 import { rangeText, requestText, txnText } from '#etcd/server/logging/request-text.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
@@ -38,13 +38,14 @@ interface SlowRequest {
 }
 
 /** Whether something that began at `since` has taken long. */
-export const isSlow = (m: Parts, since: SimTime): boolean => m.out.now - since > settingsOf(m.config).warningApplyMicros;
+export const isSlow = (server: ServerState, since: SimTime): boolean =>
+  server.out.now - since > settingsOf(server.config).warningApplyMicros;
 
-function warnOfSlow(m: Parts, since: SimTime, { prefix, request, response, error }: SlowRequest, cause: EventId): void {
-  m.metrics.add('slowApplies');
-  const expected = goDuration(settingsOf(m.config).warningApplyMicros);
-  const fields = { took: goDuration(m.out.now - since), 'expected-duration': expected, prefix, request, response };
-  m.out.log('slow-apply', error === undefined ? fields : { ...fields, error: innerText(error.message) }, cause);
+function warnOfSlow(server: ServerState, since: SimTime, { prefix, request, response, error }: SlowRequest, cause: EventId): void {
+  server.metrics.add('slowApplies');
+  const expected = goDuration(settingsOf(server.config).warningApplyMicros);
+  const fields = { took: goDuration(server.out.now - since), 'expected-duration': expected, prefix, request, response };
+  server.out.log('slow-apply', error === undefined ? fields : { ...fields, error: innerText(error.message) }, cause);
 }
 
 /** The stores' own errors, before they are made ones of the API. */
@@ -58,9 +59,9 @@ export interface AppliedEntry {
 }
 
 /** An entry was applied: the first one behind a lock that was held. */
-export function warnOfSlowApply(m: Parts, since: SimTime, { request, outcome }: AppliedEntry, cause: EventId): void {
-  const response = outcome.ok ? applyResult(m, outcome.response) : '';
-  warnOfSlow(m, since, { prefix: '', request: requestText(request), response, error: outcome.ok ? undefined : outcome.error }, cause);
+export function warnOfSlowApply(server: ServerState, since: SimTime, { request, outcome }: AppliedEntry, cause: EventId): void {
+  const response = outcome.ok ? applyResult(server, outcome.response) : '';
+  warnOfSlow(server, since, { prefix: '', request: requestText(request), response, error: outcome.ok ? undefined : outcome.error }, cause);
 }
 
 const CODECS = {
@@ -74,35 +75,35 @@ const CODECS = {
 } as const;
 
 /** At this place etcd's answers have the revision in their header and nothing else yet. */
-const withRevision = <R extends object>(m: Parts, response: R): R => ({
+const withRevision = <R extends object>(server: ServerState, response: R): R => ({
   ...response,
-  header: ResponseHeader.create({ revision: BigInt(m.machine.kv.currentRevision) }),
+  header: ResponseHeader.create({ revision: BigInt(server.machine.kv.currentRevision) }),
 });
 
-function applyResult(m: Parts, response: RequestResponse): string {
+function applyResult(server: ServerState, response: RequestResponse): string {
   if (!('value' in response)) return '';
   const codec: MessageCodec<unknown> = CODECS[response.type];
-  return `size:${codec.encode(withRevision(m, response.value)).finish().length}`;
+  return `size:${codec.encode(withRevision(server, response.value)).finish().length}`;
 }
 
 /** A read is answered. @param method of KV: Range or Txn; others are not complained of */
 export function warnOfSlowRead(
-  m: Parts,
+  server: ServerState,
   since: SimTime,
   { method, body }: { readonly method: string; readonly body: Bytes },
   outcome: { readonly response: object } | { readonly error: Pick<ApiError, 'message'> },
   cause: EventId,
 ): void {
-  if (!isSlow(m, since)) return;
+  if (!isSlow(server, since)) return;
   const error = 'error' in outcome ? outcome.error : undefined;
   if (method === KVService.Range.path) {
-    const response = 'response' in outcome ? rangeResult(RangeResponse.create(withRevision(m, outcome.response))) : '';
-    warnOfSlow(m, since, { prefix: 'read-only range ', request: rangeText(RangeRequest.decode(body)), response, error }, cause);
+    const response = 'response' in outcome ? rangeResult(RangeResponse.create(withRevision(server, outcome.response))) : '';
+    warnOfSlow(server, since, { prefix: 'read-only range ', request: rangeText(RangeRequest.decode(body)), response, error }, cause);
   } else if (method === KVService.Txn.path) {
-    const response = 'response' in outcome ? txnResult(TxnResponse.create(withRevision(m, outcome.response))) : '';
+    const response = 'response' in outcome ? txnResult(TxnResponse.create(withRevision(server, outcome.response))) : '';
     // 3.4 calls a transaction a range here.
-    const prefix = versionRules(m.config).hasNewMethods ? 'read-only txn ' : 'read-only range ';
-    warnOfSlow(m, since, { prefix, request: txnText(TxnRequest.decode(body)), response, error }, cause);
+    const prefix = versionRules(server.config).hasNewMethods ? 'read-only txn ' : 'read-only range ';
+    warnOfSlow(server, since, { prefix, request: txnText(TxnRequest.decode(body)), response, error }, cause);
   }
 }
 

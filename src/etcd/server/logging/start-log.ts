@@ -3,7 +3,7 @@
  * its backend, its listeners.
  */
 
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { backendPath } from '#etcd/server/logging/backend-text.ts';
@@ -12,7 +12,7 @@ import { formatId } from '#etcd/server/contract/ids.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import { isServedSecurely, logCertificates, logTls } from '#etcd/server/logging/tls-log.ts';
 import type { Outbox } from '#etcd/server/state/outbox.ts';
-import { knownDatabase, type Parts, type StateMachine } from '#etcd/server/state/parts.ts';
+import { knownDatabase, type ServerState, type StateMachine } from '#etcd/server/state/parts.ts';
 import { metricsUrlsOf, quotaOf, type ServerSettings, settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
@@ -23,7 +23,7 @@ const U32_MAX = 4_294_967_295;
 
 const hostOf = (url: string): string => url.replace(/^[a-z]+:\/\//, '');
 
-function compactionFields({ autoCompaction }: ServerSettings): Readonly<Record<string, Plain>> {
+function compactionFields({ autoCompaction }: ServerSettings): Readonly<Record<string, Serializable>> {
   const { mode } = autoCompaction;
   const retention =
     mode === 'periodic'
@@ -39,7 +39,7 @@ function compactionFields({ autoCompaction }: ServerSettings): Readonly<Record<s
 }
 
 /** Settings of discovery by an etcd of version 3, which nothing here uses. */
-const DISCOVERY: Readonly<Record<string, Plain>> = {
+const DISCOVERY: Readonly<Record<string, Serializable>> = {
   'discovery-token': '',
   'discovery-endpoints': '',
   'discovery-dial-timeout': '2s',
@@ -74,7 +74,7 @@ function gatesOf({ settings = {} }: MemberConfig): string {
  * The long line with every setting. Deviation: Go's version, the commit and the processors are those of the reference
  * runs.
  */
-function settingFields(config: MemberConfig, isInitialized: boolean): Readonly<Record<string, Plain>> {
+function settingFields(config: MemberConfig, isInitialized: boolean): Readonly<Record<string, Serializable>> {
   const settings = settingsOf(config);
   const { serverVersion, buildGoVersion, hasNewMethods: isNewer, logsBootstrap: isNewest } = versionRules(config);
   const cluster = config.initialCluster.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`));
@@ -152,15 +152,15 @@ export function logConsistentIndex(config: MemberConfig, out: Outbox, index: num
 }
 
 /** What there is of a member before its core. */
-type Found = Pick<Parts, 'config' | 'info' | 'out' | 'machine' | 'self' | 'clusterId'>;
+type Found = Pick<ServerState, 'config' | 'info' | 'out' | 'machine' | 'self' | 'clusterId'>;
 
 /** How 3.6 tells what it makes a member of. */
-export function logBootstrap(m: Found): void {
-  if (!versionRules(m.config).logsBootstrap) return;
-  m.out.log('bootstrapping-cluster');
-  m.out.log('bootstrapping-storage');
-  logKnownCluster(m);
-  m.out.log('bootstrapping-raft');
+export function logBootstrap(server: Found): void {
+  if (!versionRules(server.config).logsBootstrap) return;
+  server.out.log('bootstrapping-cluster');
+  server.out.log('bootstrapping-storage');
+  logKnownCluster(server);
+  server.out.log('bootstrapping-raft');
 }
 
 /** What was found in a data directory. @param bytes of the snapshot's file, if there is one */
@@ -191,17 +191,18 @@ function logCompactRevision(out: Outbox, revision: number): void {
 }
 
 /** What 3.6 says of a member besides. @param who how the line calls it */
-export const learnerField = (config: MemberConfig, who: string, isLearner: boolean): Readonly<Record<string, Plain>> =>
+export const learnerField = (config: MemberConfig, who: string, isLearner: boolean): Readonly<Record<string, Serializable>> =>
   versionRules(config).logsBootstrap ? { [`${who}-is-learner`]: isLearner } : {};
 
-const knownVersion = (m: Found): string | undefined => (knownDatabase(m, 0) ?? m.machine.cluster).version?.replace(/\.\d+$/, '');
+const knownVersion = (server: Found): string | undefined =>
+  (knownDatabase(server, 0) ?? server.machine.cluster).version?.replace(/\.\d+$/, '');
 
 /** The members and the version that are known before the log is applied. */
-function logKnownCluster(m: Found): void {
-  const { config, out, machine } = m;
-  const members = knownDatabase(m, 0)?.members ?? machine.cluster.list().map((member) => ({ ...member, id: formatId(member.id) }));
-  const ids = { 'cluster-id': formatId(m.clusterId), 'local-member-id': formatId(m.self) };
-  const version = knownVersion(m);
+function logKnownCluster(server: Found): void {
+  const { config, out, machine } = server;
+  const members = knownDatabase(server, 0)?.members ?? machine.cluster.list().map((member) => ({ ...member, id: formatId(member.id) }));
+  const ids = { 'cluster-id': formatId(server.clusterId), 'local-member-id': formatId(server.self) };
+  const version = knownVersion(server);
   if (version !== undefined) out.log('enabled-capabilities', { 'cluster-version': version });
   for (const { id, peerUrls, isLearner } of members) {
     const peer = { 'recovered-remote-peer-id': id, 'recovered-remote-peer-urls': peerUrls };
@@ -211,19 +212,19 @@ function logKnownCluster(m: Found): void {
 }
 
 /** After the core: the store, the quota, and that it starts. */
-export function logStores(m: Parts): void {
-  const { config, out } = m;
-  const { kv } = m.machine;
-  const version = knownVersion(m);
-  if (!versionRules(config).logsBootstrap) logKnownCluster(m);
+export function logStores(server: ServerState): void {
+  const { config, out } = server;
+  const { kv } = server.machine;
+  const version = knownVersion(server);
+  if (!versionRules(config).logsBootstrap) logKnownCluster(server);
   out.log('simple-token');
   logCompactRevision(out, kv.finishedCompactRevision);
   if (versionRules(config).hasNewMethods) out.log('kvstore-restored', { 'current-rev': kv.currentRevision });
   logQuota(config, out);
   out.log('starting-server', {
-    'local-member-id': formatId(m.self),
+    'local-member-id': formatId(server.self),
     'local-server-version': versionRules(config).serverVersion,
-    ...(version === undefined ? {} : { 'cluster-id': formatId(m.clusterId) }),
+    ...(version === undefined ? {} : { 'cluster-id': formatId(server.clusterId) }),
     'cluster-version': version ?? 'to_be_decided',
   });
 }
@@ -240,8 +241,8 @@ function logQuota(config: MemberConfig, out: Outbox): void {
 }
 
 /** What runs beside the server from then on. */
-export function logListeners(m: Parts): void {
-  const { config, out } = m;
+export function logListeners(server: ServerState): void {
+  const { config, out } = server;
   const isNewer = versionRules(config).hasNewMethods;
   // The peers' port of 3.6 speaks no gRPC.
   if (isNewer && !versionRules(config).logsBootstrap) out.log('grpc-status', { service: '', status: 'SERVING' });
@@ -254,7 +255,7 @@ export function logListeners(m: Parts): void {
     out.log('purging', { dir: `${config.dataDir}/member/${folder}`, suffix, max: KEPT_FILES_MAX, interval: PURGE_INTERVAL });
   logTls(config, out, 'client');
   out.log('now-serving', {
-    'local-member-id': formatId(m.self),
+    'local-member-id': formatId(server.self),
     'initial-advertise-peer-urls': config.peerUrls,
     'listen-peer-urls': config.listenPeerUrls,
     'advertise-client-urls': config.clientUrls,
@@ -269,7 +270,7 @@ export function logListeners(m: Parts): void {
 }
 
 /** The member is published, and serves its clients. */
-export function logServing({ config, out }: Parts): void {
+export function logServing({ config, out }: ServerState): void {
   const isNewer = versionRules(config).hasNewMethods;
   if (isNewer) {
     out.log('ready-to-serve');

@@ -1,6 +1,6 @@
 /** What a member's log says of TLS: at its start, and of connections that came to nothing. */
 
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { InboxItem, MemberConfig } from '#etcd/server/contract/step.ts';
 import { settingsOf, type ServerSettings } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
@@ -76,6 +76,6 @@ type ComplaintItem = Extract<InboxItem, { readonly type: 'complaint' }>;
 /** 3.4 does not tell its ports apart. */
 export function logComplaint(config: MemberConfig, out: Outbox, { line, fields, cause }: ComplaintItem): void {
   const isOld = !versionRules(config).hasNewMethods && line.startsWith('rejected-');
-  const known: Readonly<Record<string, Plain>> = fields;
+  const known: Readonly<Record<string, Serializable>> = fields;
   out.log(line, known, cause, isOld ? 'rejected connection' : undefined);
 }

@@ -8,36 +8,36 @@ import type { EventId } from '#base/brand.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import { encodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { snapshotToSend } from '#etcd/server/snapshot/raft-snapshots.ts';
 
-export function sendMessages(m: Parts, messages: readonly Message[], cause: EventId): void {
+export function sendMessages(server: ServerState, messages: readonly Message[], cause: EventId): void {
   let lastAck: Message | undefined;
   for (const message of messages) if (message.type === 'MsgAppResp') lastAck = message;
   for (const message of messages) {
     if (message.type === 'MsgAppResp' && message !== lastAck && !message.reject) continue;
-    if (m.machine.cluster.isRemoved(message.to)) continue;
-    if (message.type === 'MsgHeartbeat') watchBeat(m, message, cause);
-    send(m, message.type === 'MsgSnap' ? { ...message, snapshot: snapshotToSend(m, message.to, cause) } : message, cause);
+    if (server.machine.cluster.isRemoved(message.to)) continue;
+    if (message.type === 'MsgHeartbeat') watchBeat(server, message, cause);
+    send(server, message.type === 'MsgSnap' ? { ...message, snapshot: snapshotToSend(server, message.to, cause) } : message, cause);
   }
 }
 
-function watchBeat(m: Parts, message: Message, cause: EventId): void {
-  const late = m.peers.beat(message.to, m.out.now, 2 * m.config.heartbeatMicros);
+function watchBeat(server: ServerState, message: Message, cause: EventId): void {
+  const late = server.peers.beat(message.to, server.out.now, 2 * server.config.heartbeatMicros);
   if (late === 0) return;
-  m.metrics.add('heartbeatFailures');
+  server.metrics.add('heartbeatFailures');
   const fields = {
     to: formatId(message.to),
-    'heartbeat-interval': `${m.config.heartbeatMicros / 1000}ms`,
-    'expected-duration': `${m.config.heartbeatMicros / 500}ms`,
+    'heartbeat-interval': `${server.config.heartbeatMicros / 1000}ms`,
+    'expected-duration': `${server.config.heartbeatMicros / 500}ms`,
     'exceeded-duration': `${late / 1000}ms`,
   };
-  m.out.log('heartbeat-late', fields, cause);
+  server.out.log('heartbeat-late', fields, cause);
 }
 
-function send(m: Parts, message: Message, cause: EventId): void {
+function send(server: ServerState, message: Message, cause: EventId): void {
   const bytes = encodeMessage(message);
-  const event = m.out.emit(
+  const event = server.out.emit(
     'message-sent',
     {
       to: message.to,
@@ -52,7 +52,7 @@ function send(m: Parts, message: Message, cause: EventId): void {
     },
     cause,
   );
-  m.metrics.sent(message.to, bytes.length);
-  if (message.type === 'MsgApp') m.v2Stats.onSent(message.to, bytes.length, m.out.now);
-  m.out.send(message.to, message.type, bytes, event);
+  server.metrics.sent(message.to, bytes.length);
+  if (message.type === 'MsgApp') server.v2Stats.onSent(message.to, bytes.length, server.out.now);
+  server.out.send(message.to, message.type, bytes, event);
 }

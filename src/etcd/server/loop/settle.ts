@@ -4,7 +4,7 @@
  */
 
 import { drive } from '#etcd/server/loop/storage-loop.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { advance } from '#etcd/server/requests/recipes.ts';
 import { onClientItem, openCall } from '#etcd/server/requests/dispatch.ts';
 import { deliverSnapshots } from '#etcd/server/snapshot/stream.ts';
@@ -13,30 +13,30 @@ import { deliverV2Watches } from '#etcd/server/v2/keys.ts';
 import { deliverWatches } from '#etcd/server/watch/streams.ts';
 
 /** Ends as soon as every inner call waits for something that only a later step can bring. */
-export function settle(m: Parts): void {
+export function settle(server: ServerState): void {
   for (;;) {
-    armTimers(m);
-    deliverWatches(m);
-    deliverV2Watches(m);
-    deliverSnapshots(m);
-    armVictims(m);
-    if (!runInner(m)) return;
-    drive(m);
-    if (m.halt !== undefined) return;
+    armTimers(server);
+    deliverWatches(server);
+    deliverV2Watches(server);
+    deliverSnapshots(server);
+    armVictims(server);
+    if (!runInner(server)) return;
+    drive(server);
+    if (server.halt !== undefined) return;
   }
 }
 
 /** Hands replies to their recipes and makes the calls that follow. @returns whether there was anything */
-function runInner(m: Parts): boolean {
-  const replies = m.out.takeInner();
+function runInner(server: ServerState): boolean {
+  const replies = server.out.takeInner();
   for (const reply of replies) {
-    const recipe = m.inner.recipeOf(reply);
-    if (recipe !== undefined) advance(m, recipe, reply);
+    const recipe = server.inner.recipeOf(reply);
+    if (recipe !== undefined) advance(server, recipe, reply);
   }
-  const asks = m.inner.takeAsks();
+  const asks = server.inner.takeAsks();
   for (const ask of asks) {
-    if (ask.type === 'call') openCall(m, ask);
-    else onClientItem(m, ask);
+    if (ask.type === 'call') openCall(server, ask);
+    else onClientItem(server, ask);
   }
   return replies.length > 0 || asks.length > 0;
 }

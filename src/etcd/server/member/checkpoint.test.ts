@@ -105,15 +105,16 @@ describe('a member restored from its checkpoint', () => {
             const swapped = make();
             actions.forEach((a, i) => {
               act(original, a);
-              if (swaps.includes(i)) for (let m = 0; m < 3; m++) swapped.swap(m);
+              if (swaps.includes(i)) for (let server = 0; server < 3; server++) swapped.swap(server);
               act(swapped, a);
             });
             original.run(1500 * MS);
-            for (let m = 0; m < 3; m++) swapped.swap(m);
+            for (let server = 0; server < 3; server++) swapped.swap(server);
             swapped.run(1500 * MS);
             expect(original.slots.map((s) => s.halt)).toEqual([undefined, undefined, undefined]);
             expect(equalBytes(concatBytes(swapped.trace), concatBytes(original.trace))).toBe(true);
-            for (let m = 0; m < 3; m++) expect(swapped.slots[m]?.member?.digest()).toBe(original.slots[m]?.member?.digest());
+            for (let server = 0; server < 3; server++)
+              expect(swapped.slots[server]?.member?.digest()).toBe(original.slots[server]?.member?.digest());
           },
         ),
         { numRuns: 40 },

@@ -11,7 +11,7 @@ import { MICROS_PER_SECOND, eventIdFromNumber, logIndex, nodeId, NO_NODE, simTim
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { BlockSource } from '#base/blocks.ts';
 import { DecodeError, readForm, Reader, Writer } from '#base/codec.ts';
-import { decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
 import { decodeWatches, encodeWatches } from '#etcd/mvcc/watch/watch-codec.ts';
 import { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
 import { restoreState, saveState } from '#etcd/raft/codec/checkpoint.ts';
@@ -29,7 +29,7 @@ import { Metrics } from '#etcd/server/state/metrics.ts';
 import { readMachine, storeProfile, writeMachine } from '#etcd/server/snapshot/image.ts';
 import { readTransfer, writeTransfer } from '#etcd/server/cluster/leader-transfer.ts';
 import { Outbox } from '#etcd/server/state/outbox.ts';
-import { loopOf, machineOf, partsOf, type LoopState, type Parts } from '#etcd/server/state/parts.ts';
+import { loopOf, machineOf, partsOf, type LoopState, type ServerState } from '#etcd/server/state/parts.ts';
 import { Peers } from '#etcd/server/state/peers.ts';
 import { readPendingSave, writePendingSave } from '#etcd/server/state/saves.ts';
 import { Proposals } from '#etcd/server/state/proposals.ts';
@@ -60,30 +60,36 @@ const WITH_RARE = 15;
  * @param blocks gets most of the log and the store, in blocks that are the same objects each time; undefined: all is in
  * the result
  */
-export function saveParts(m: Parts, blocks?: Bytes[]): Bytes {
+export function saveParts(server: ServerState, blocks?: Bytes[]): Bytes {
   const w = new Writer(8192);
-  w.u8(FORM.newest).u64(m.self).u64(m.clusterId).varint(m.out.nextEvent).varint(m.out.now).f64(m.out.wallOffset).u64(m.ids.save());
-  encodeWalPosition(w, m.wal.position);
-  w.bytes(saveState(m.raft, m.log, blocks));
-  writeMachine(w, m.machine, 'all', blocks);
-  w.bytes(encodeWatches(m.machine.kv));
-  writeLoop(w, m.loop);
-  m.proposals.save(w);
-  m.reads.save(w);
-  m.calls.save(w);
-  m.inner.save(w);
-  m.watches.save(w);
-  m.snapshots.save(w);
-  m.peers.save(w);
-  m.tokens.save(w);
-  m.metrics.save(w);
-  m.compactor.save(w);
-  m.checks.save(w);
-  m.v2.save(w);
-  m.v2Stats.save(w);
+  w.u8(FORM.newest)
+    .u64(server.self)
+    .u64(server.clusterId)
+    .varint(server.out.nextEvent)
+    .varint(server.out.now)
+    .f64(server.out.wallOffset)
+    .u64(server.ids.save());
+  encodeWalPosition(w, server.wal.position);
+  w.bytes(saveState(server.raft, server.log, blocks));
+  writeMachine(w, server.machine, 'all', blocks);
+  w.bytes(encodeWatches(server.machine.kv));
+  writeLoop(w, server.loop);
+  server.proposals.save(w);
+  server.reads.save(w);
+  server.calls.save(w);
+  server.inner.save(w);
+  server.watches.save(w);
+  server.snapshots.save(w);
+  server.peers.save(w);
+  server.tokens.save(w);
+  server.metrics.save(w);
+  server.compactor.save(w);
+  server.checks.save(w);
+  server.v2.save(w);
+  server.v2Stats.save(w);
   // Inbox items are plain data; their type has no index signature.
-  writeList(w, m.held, (out, item) => out.bytes(encodePlain(item as unknown as Plain))); // see above
-  writeList(w, m.forwarded, (out, f) =>
+  writeList(w, server.held, (out, item) => out.bytes(encodePlain(item as unknown as Serializable))); // see above
+  writeList(w, server.forwarded, (out, f) =>
     out
       .varint(f.call.client)
       .varint(f.call.call)
@@ -93,16 +99,16 @@ export function saveParts(m: Parts, blocks?: Bytes[]): Bytes {
       .bool(f.isSent ?? false),
   );
   // Waits are plain data; their type has no index signature.
-  writeList(w, m.leaseWaits, (out, wait) => out.bytes(encodePlain(wait as unknown as Plain))); // see above
-  writeList(w, m.transfers, writeTransfer);
-  writeList(w, m.loop.memberVersions, (out, { id, version }) => out.u64(id).text(version));
-  w.bool(m.loop.isSnapshotForced).varint(m.loop.recoveredCommit);
-  writeList(w, m.peers.apart, (out, id) => out.u64(id));
+  writeList(w, server.leaseWaits, (out, wait) => out.bytes(encodePlain(wait as unknown as Serializable))); // see above
+  writeList(w, server.transfers, writeTransfer);
+  writeList(w, server.loop.memberVersions, (out, { id, version }) => out.u64(id).text(version));
+  w.bool(server.loop.isSnapshotForced).varint(server.loop.recoveredCommit);
+  writeList(w, server.peers.apart, (out, id) => out.u64(id));
   return w.finish();
 }
 
 /** @throws DecodeError */
-export function restoreParts(config: MemberConfig, info: StartInfo, disk: Disk, bytes: Bytes, blocks?: readonly Bytes[]): Parts {
+export function restoreParts(config: MemberConfig, info: StartInfo, disk: Disk, bytes: Bytes, blocks?: readonly Bytes[]): ServerState {
   const source = blocks === undefined ? undefined : new BlockSource(blocks);
   const r = new Reader(bytes);
   const form = readForm(r, 'member checkpoint', FORM);
@@ -123,7 +129,7 @@ export function restoreParts(config: MemberConfig, info: StartInfo, disk: Disk, 
   });
   const loop = readLoop(r);
   owner.loop = loop;
-  const m = partsOf({
+  const server = partsOf({
     config,
     info,
     self,
@@ -160,9 +166,9 @@ export function restoreParts(config: MemberConfig, info: StartInfo, disk: Disk, 
     loop.isSnapshotForced = r.bool();
   }
   if (form >= WITH_HEADERS) loop.recoveredCommit = r.varint();
-  if (form >= WITH_RARE) m.peers.apart = readList(r, (inner) => nodeId(inner.u64()));
+  if (form >= WITH_RARE) server.peers.apart = readList(r, (inner) => nodeId(inner.u64()));
   if (!r.done) throw new DecodeError(`${bytes.length - r.offset} bytes after a member checkpoint`);
-  return m;
+  return server;
 }
 
 function readForwarded(r: Reader): ForwardedCall {
@@ -247,9 +253,9 @@ function blockDigest(block: Bytes): Bytes {
 }
 
 /** SHA-256 of {@link saveParts} and of its blocks' own, hex. */
-export function digestOf(m: Parts): string {
+export function digestOf(server: ServerState): string {
   const blocks: Bytes[] = [];
-  const hash = sha256.create().update(saveParts(m, blocks));
+  const hash = sha256.create().update(saveParts(server, blocks));
   for (const block of blocks) hash.update(blockDigest(block));
   return toHex(hash.digest());
 }

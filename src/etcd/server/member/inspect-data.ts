@@ -8,9 +8,9 @@ import type { Bytes } from '#base/bytes.ts';
 import { bytesToKey, isInRange, keyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import type { NodeView } from '#etcd/v2store/event.ts';
-import type { Inspection } from '#etcd/server/contract/step.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { AuthAnswer, KeyChangesAnswer, V2KeysAnswer } from '#etcd/server/contract/inspection.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { quotaOf, settingsOf } from '#etcd/server/contract/settings.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
 import { KEYS } from '#etcd/server/state/v2-store.ts';
@@ -22,8 +22,8 @@ const WINDOW = 500;
 const V2_NODES_MAX = 2000;
 
 /** Walks back through the store's changes, a window of revisions at a time. */
-export function keyChangesAnswer(m: Parts, question: Extract<Inspection, { type: 'key-changes' }>): KeyChangesAnswer {
-  const { kv } = m.machine;
+export function keyChangesAnswer(server: ServerState, question: Extract<InspectQuery, { type: 'key-changes' }>): KeyChangesAnswer {
+  const { kv } = server.machine;
   const range = keyRange(question.key, question.rangeEnd);
   const limit = Math.max(0, question.limit);
   const found: StoredRevision[] = [];
@@ -45,13 +45,13 @@ export function keyChangesAnswer(m: Parts, question: Extract<Inspection, { type:
     more: found.length > limit,
     changes: found.slice(0, limit).map((change) => {
       const { key, value, createRevision, modRevision, version, lease, tombstone } = change;
-      return { key, value, createRevision, modRevision, version, lease, tombstone, before: valueBefore(m, change) };
+      return { key, value, createRevision, modRevision, version, lease, tombstone, before: valueBefore(server, change) };
     }),
   };
 }
 
-function valueBefore(m: Parts, change: StoredRevision): Bytes | undefined {
-  const [history] = m.machine.kv.histories(change.key, undefined, 1);
+function valueBefore(server: ServerState, change: StoredRevision): Bytes | undefined {
+  const [history] = server.machine.kv.histories(change.key, undefined, 1);
   const revisions = history?.revisions ?? [];
   const before = revisions[revisions.indexOf(change) - 1];
   return before === undefined || before.tombstone ? undefined : before.value;
@@ -59,8 +59,8 @@ function valueBefore(m: Parts, change: StoredRevision): Bytes | undefined {
 
 const KINDS = { [Permission_Type.READ]: 'read', [Permission_Type.WRITE]: 'write', [Permission_Type.READWRITE]: 'readwrite' } as const;
 
-export function authAnswer(m: Parts): AuthAnswer {
-  const { auth } = m.machine;
+export function authAnswer(server: ServerState): AuthAnswer {
+  const { auth } = server.machine;
   return {
     enabled: auth.isEnabled,
     revision: auth.revision,
@@ -76,8 +76,8 @@ export function authAnswer(m: Parts): AuthAnswer {
   };
 }
 
-export function v2KeysAnswer(m: Parts): V2KeysAnswer {
-  const { v2 } = m.machine;
+export function v2KeysAnswer(server: ServerState): V2KeysAnswer {
+  const { v2 } = server.machine;
   const nodes: V2KeysAnswer['nodes'][number][] = [];
   const walk = (node: NodeView): void => {
     if (node.key !== KEYS && nodes.length <= V2_NODES_MAX) {
@@ -86,10 +86,10 @@ export function v2KeysAnswer(m: Parts): V2KeysAnswer {
     }
     for (const child of node.nodes ?? []) walk(child);
   };
-  const root = v2.peek(KEYS, wallNanos(m));
+  const root = v2.peek(KEYS, wallNanos(server));
   if (root !== undefined) walk(root);
   return {
-    enabled: settingsOf(m.config).enableV2,
+    enabled: settingsOf(server.config).enableV2,
     index: v2.index,
     more: nodes.length > V2_NODES_MAX,
     nodes: nodes.slice(0, V2_NODES_MAX),
@@ -97,7 +97,7 @@ export function v2KeysAnswer(m: Parts): V2KeysAnswer {
 }
 
 /** The quota in force, bytes; -1 if there is none: plain data has no infinity. */
-export function quotaShown(m: Parts): number {
-  const quota = quotaOf(m.config);
+export function quotaShown(server: ServerState): number {
+  const quota = quotaOf(server.config);
   return quota === Infinity ? -1 : quota;
 }

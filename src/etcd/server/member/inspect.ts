@@ -1,10 +1,10 @@
-/** Answers to {@link Inspection}s; see inspection.ts for what each one is. */
+/** Answers to {@link InspectQuery}s; see inspection.ts for what each one is. */
 
 import { logIndex } from '#base/brand.ts';
 import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
-import { asPlain, type Plain } from '#base/plain.ts';
+import { asPlain, type Serializable } from '#base/plain.ts';
 import { NO_LIMIT, type Entry } from '#etcd/raft/log/entry.ts';
-import type { Inspection } from '#etcd/server/contract/step.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { digestOf } from '#etcd/server/member/checkpoint.ts';
 import { describeEntry } from '#etcd/server/member/entry-label.ts';
 import type {
@@ -24,78 +24,78 @@ import { authAnswer, keyChangesAnswer, quotaShown, v2KeysAnswer } from '#etcd/se
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { ALARM_NAMES, dbSizeOf } from '#etcd/server/backend/maintenance.ts';
 import { databaseFile } from '#etcd/server/snapshot/stream.ts';
-import { coreOf, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
 
 /** Cells in one answer at most. */
 export const CELLS_MAX = 10_000;
 
-type Answer<T> = { readonly [K in keyof T]: T[K] } & { readonly [key: string]: Plain };
+type Answer<T> = { readonly [K in keyof T]: T[K] } & { readonly [key: string]: Serializable };
 /** The answer types are plain data; an interface has no index signature, which is all that the compiler misses. */
 const plain = <T extends object>(answer: T): Answer<T> => answer as Answer<T>; // see above
 
-export function inspect(m: Parts, question: Inspection): Plain {
+export function inspect(server: ServerState, question: InspectQuery): Serializable {
   switch (question.type) {
     case 'raft':
-      return plain(raftAnswer(m));
+      return plain(raftAnswer(server));
     case 'log':
-      return plain(logAnswer(m, question.from, question.to));
+      return plain(logAnswer(server, question.from, question.to));
     case 'entries':
-      return asPlain(entriesOf(m, question.from, question.to));
+      return asPlain(entriesOf(server, question.from, question.to));
     case 'keys':
-      return plain(keysAnswer(m, question));
+      return plain(keysAnswer(server, question));
     case 'changes':
-      return plain(changesAnswer(m, question.from, question.to));
+      return plain(changesAnswer(server, question.from, question.to));
     case 'hash':
-      return plain(hashAnswer(m, question.revision));
+      return plain(hashAnswer(server, question.revision));
     case 'watchers':
-      return plain(watchersAnswer(m));
+      return plain(watchersAnswer(server));
     case 'leases':
-      return plain(leasesAnswer(m));
+      return plain(leasesAnswer(server));
     case 'key-changes':
-      return plain(keyChangesAnswer(m, question));
+      return plain(keyChangesAnswer(server, question));
     case 'auth':
-      return plain(authAnswer(m));
+      return plain(authAnswer(server));
     case 'v2-keys':
-      return plain(v2KeysAnswer(m));
+      return plain(v2KeysAnswer(server));
     case 'members':
-      return plain(membersAnswer(m));
+      return plain(membersAnswer(server));
     case 'disk':
-      return plain(diskAnswer(m));
+      return plain(diskAnswer(server));
     case 'database':
-      return databaseFile(m);
+      return databaseFile(server);
     case 'files':
       return undefined; // the host's to answer
     case 'metrics':
-      return { text: metricsText(m) };
+      return { text: metricsText(server) };
     case 'digest':
-      return plain<DigestAnswer>({ digest: digestOf(m) });
+      return plain<DigestAnswer>({ digest: digestOf(server) });
   }
 }
 
-function raftAnswer(m: Parts): RaftAnswer {
-  const status = m.raft.status();
+function raftAnswer(server: ServerState): RaftAnswer {
+  const status = server.raft.status();
   const { config } = status;
-  const { role } = coreOf(m);
+  const { role } = coreOf(server);
   const isCandidate = role.type === 'candidate' || role.type === 'pre-candidate';
   return {
-    id: m.self,
-    clusterId: m.clusterId,
-    serving: m.loop.isServing,
-    held: m.held.length,
+    id: server.self,
+    clusterId: server.clusterId,
+    serving: server.loop.isServing,
+    held: server.held.length,
     role: status.role,
     term: status.term,
     vote: status.vote,
     lead: status.lead,
     commit: status.commit,
-    applied: m.machine.appliedIndex,
-    stable: m.log.lastIndex(),
+    applied: server.machine.appliedIndex,
+    stable: server.log.lastIndex(),
     electionElapsed: status.electionElapsed,
     electionTimeout: status.randomizedElectionTimeout,
     voters: config.voters,
     learners: config.learners,
     votes: isCandidate ? config.voters.map((id) => ({ id, granted: role.votes.get(id) })) : [],
     progress: [...status.progressById].flatMap(([id, p]) =>
-      id === m.self
+      id === server.self
         ? []
         : [
             {
@@ -112,36 +112,36 @@ function raftAnswer(m: Parts): RaftAnswer {
           ],
     ),
     transferee: status.transferee,
-    proposals: m.proposals.size,
-    reads: m.reads.next.length + (m.reads.phase.type === 'idle' ? 0 : m.reads.phase.batch.length),
-    saves: m.loop.saves.map(({ op, entries }) => ({ op, entries: entries.length })),
-    leaderChanges: m.loop.leaderChanges,
+    proposals: server.proposals.size,
+    reads: server.reads.next.length + (server.reads.phase.type === 'idle' ? 0 : server.reads.phase.batch.length),
+    saves: server.loop.saves.map(({ op, entries }) => ({ op, entries: entries.length })),
+    leaderChanges: server.loop.leaderChanges,
   };
 }
 
-function logAnswer(m: Parts, from: number, to: number): LogAnswer {
-  const { log } = coreOf(m);
-  const stable = m.log.lastIndex();
-  const nameOf = (id: bigint): string => m.machine.cluster.list().find((member) => member.id === id)?.name ?? '';
+function logAnswer(server: ServerState, from: number, to: number): LogAnswer {
+  const { log } = coreOf(server);
+  const stable = server.log.lastIndex();
+  const nameOf = (id: bigint): string => server.machine.cluster.list().find((member) => member.id === id)?.name ?? '';
   return {
     firstIndex: log.firstIndex(),
     lastIndex: log.lastIndex(),
-    bootstrapTo: bootstrapEnd(m),
-    cells: entriesOf(m, from, to).map((entry) => {
-      const isStable = entry.index <= stable && m.log.term(entry.index).ok && termAt(m, entry.index) === entry.term;
+    bootstrapTo: bootstrapEnd(server),
+    cells: entriesOf(server, from, to).map((entry) => {
+      const isStable = entry.index <= stable && server.log.term(entry.index).ok && termAt(server, entry.index) === entry.term;
       const { kind, label } = describeEntry(entry, nameOf);
       return { index: entry.index, term: entry.term, kind, label, stable: isStable };
     }),
   };
 }
 
-function termAt(m: Parts, index: number): number | undefined {
-  const term = m.log.term(logIndex(index));
+function termAt(server: ServerState, index: number): number | undefined {
+  const term = server.log.term(logIndex(index));
   return term.ok ? term.value : undefined;
 }
 
-function entriesOf(m: Parts, from: number, to: number): readonly Entry[] {
-  const { log } = coreOf(m);
+function entriesOf(server: ServerState, from: number, to: number): readonly Entry[] {
+  const { log } = coreOf(server);
   const lo = Math.max(from, log.firstIndex());
   const hi = Math.min(to, log.lastIndex(), lo + CELLS_MAX - 1);
   if (lo > hi) return [];
@@ -153,13 +153,13 @@ function entriesOf(m: Parts, from: number, to: number): readonly Entry[] {
  * A configuration change for each first member, the leader's empty entry, a publish for each, the cluster version: as
  * far as applied.
  */
-function bootstrapEnd(m: Parts): number {
-  const members = m.config.initialCluster.length;
-  return Math.min(2 * members + 2, coreOf(m).log.lastIndex());
+function bootstrapEnd(server: ServerState): number {
+  const members = server.config.initialCluster.length;
+  return Math.min(2 * members + 2, coreOf(server).log.lastIndex());
 }
 
-function keysAnswer(m: Parts, { key, rangeEnd, revision, limit }: Extract<Inspection, { type: 'keys' }>): KeysAnswer {
-  const { kv } = m.machine;
+function keysAnswer(server: ServerState, { key, rangeEnd, revision, limit }: Extract<InspectQuery, { type: 'keys' }>): KeysAnswer {
+  const { kv } = server.machine;
   const result = kv.range({ key, rangeEnd, revision, limit });
   const at = { revision: kv.currentRevision, compactRevision: kv.compactRevision };
   if (result.type !== 'range') return { ...at, count: 0, more: false, error: result.message, keys: [] };
@@ -170,8 +170,8 @@ function keysAnswer(m: Parts, { key, rangeEnd, revision, limit }: Extract<Inspec
   return { ...at, count: result.count, more: result.more, error: '', keys };
 }
 
-function changesAnswer(m: Parts, from: number, to: number): ChangesAnswer {
-  const changes = m.machine.kv.changesBetween(from, Math.min(to, from + CELLS_MAX - 1));
+function changesAnswer(server: ServerState, from: number, to: number): ChangesAnswer {
+  const changes = server.machine.kv.changesBetween(from, Math.min(to, from + CELLS_MAX - 1));
   return {
     changes: changes.map(({ key, value, createRevision, modRevision, sub, version, lease, tombstone }) => {
       return { key, value, createRevision, modRevision, sub, version, lease, tombstone };
@@ -179,16 +179,16 @@ function changesAnswer(m: Parts, from: number, to: number): ChangesAnswer {
   };
 }
 
-function hashAnswer(m: Parts, revision: number): HashAnswer {
-  const { kv } = m.machine;
+function hashAnswer(server: ServerState, revision: number): HashAnswer {
+  const { kv } = server.machine;
   const result = kv.hashKv(revision);
   return { hash: result.type === 'hash' ? result.hash : -1, revision: kv.currentRevision, compactRevision: kv.compactRevision };
 }
 
-function watchersAnswer(m: Parts): WatchersAnswer {
+function watchersAnswer(server: ServerState): WatchersAnswer {
   const watchers: WatchersAnswer['watchers'][number][] = [];
-  for (const { call, stream } of m.watches.all()) {
-    for (const watcher of m.machine.kv.stream(stream).watchers()) {
+  for (const { call, stream } of server.watches.all()) {
+    for (const watcher of server.machine.kv.stream(stream).watchers()) {
       const { start, end } = watcher.range;
       const rangeEnd = end === undefined ? '' : end === '' ? '\0' : end;
       const key = keyToBytes(start);
@@ -206,21 +206,21 @@ function watchersAnswer(m: Parts): WatchersAnswer {
   return { count: watchers.length, watchers };
 }
 
-function diskAnswer(m: Parts): DiskAnswer {
-  const { total, inUse } = dbSizeOf(m);
-  const files = m.disk.list().map((name) => ({ name, bytes: m.disk.size(name) ?? 0 }));
-  const { backend, snapshotIndex } = m.loop;
+function diskAnswer(server: ServerState): DiskAnswer {
+  const { total, inUse } = dbSizeOf(server);
+  const files = server.disk.list().map((name) => ({ name, bytes: server.disk.size(name) ?? 0 }));
+  const { backend, snapshotIndex } = server.loop;
   const defragmentedAt = backend.type === 'defragmenting' ? backend.doneAt : -1;
-  return { files, dbSize: total, dbSizeInUse: inUse, quota: quotaShown(m), defragmentedAt, snapshotIndex };
+  return { files, dbSize: total, dbSizeInUse: inUse, quota: quotaShown(server), defragmentedAt, snapshotIndex };
 }
 
-function leasesAnswer(m: Parts): LeasesAnswer {
-  const leases = m.machine.lessor.list();
-  return { isPrimary: m.machine.lessor.isPrimary, ids: leases.map(({ id }) => formatId(id)), leases };
+function leasesAnswer(server: ServerState): LeasesAnswer {
+  const leases = server.machine.lessor.list();
+  return { isPrimary: server.machine.lessor.isPrimary, ids: leases.map(({ id }) => formatId(id)), leases };
 }
 
-function membersAnswer(m: Parts): MembersAnswer {
-  const { cluster, alarms } = m.machine;
+function membersAnswer(server: ServerState): MembersAnswer {
+  const { cluster, alarms } = server.machine;
   const names = new Set(alarms.list().map(({ type }) => ALARM_NAMES.get(type) ?? 'NONE'));
   const raised = alarms.list().map(({ memberId, type }) => ({ id: memberId, alarm: ALARM_NAMES.get(type) ?? 'NONE' }));
   return { version: cluster.version ?? '', alarms: [...names], raised, members: cluster.list() };

@@ -19,7 +19,7 @@ describe('a fresh cluster', () => {
     expect(c.leader).toBeGreaterThanOrEqual(0);
     for (let i = 0; i < 3; i++) expect(c.status(i)).toMatchObject({ term: 2, commit: 8, applied: 8, lastIndex: 8 });
     const { response } = c.call(0, ClusterService.MemberList, {});
-    expect(response?.members.map((m) => [formatId(m.ID), m.name, m.clientURLs])).toEqual([
+    expect(response?.members.map((server) => [formatId(server.ID), server.name, server.clientURLs])).toEqual([
       ['470f778210a711ed', 'etcd-3', ['http://127.0.0.1:2579']],
       ['47a42fb96a975854', 'etcd-1', ['http://127.0.0.1:2379']],
       ['72ab37cc61e2023b', 'etcd-2', ['http://127.0.0.1:2479']],

@@ -5,9 +5,9 @@
 
 import { AssertionError, unreachable } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Decision } from '#base/decision.ts';
+import type { ManualAction } from '#base/decision.ts';
 import { DecodeError } from '#base/codec.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { NO_NODE, simTime, type NodeId } from '#base/brand.ts';
 import { createPrng } from '#base/prng.ts';
 import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
@@ -19,7 +19,7 @@ import { digestOf, restoreParts, saveParts } from '#etcd/server/member/checkpoin
 import type {
   DatabaseFacts,
   InboxItem,
-  Inspection,
+  InspectQuery,
   MemberConfig,
   MemberStatus,
   RemoteCluster,
@@ -40,7 +40,7 @@ import { settle } from '#etcd/server/loop/settle.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { Membership } from '#etcd/server/state/membership.ts';
 import { Outbox } from '#etcd/server/state/outbox.ts';
-import { coreOf, isLeader, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, isLeader, type ServerState } from '#etcd/server/state/parts.ts';
 import { NOTICE_MESSAGE, onNotice, refuseRemoved, refuseOtherCluster } from '#etcd/server/cluster/peer-notice.ts';
 import { onPromoteMessage, PROMOTE_MESSAGE } from '#etcd/server/cluster/promotion.ts';
 import { onVersionMessage, VERSION_MESSAGE } from '#etcd/server/cluster/version-monitor.ts';
@@ -51,15 +51,15 @@ import { drive, onSaved, releaseTick, setElectionTimer } from '#etcd/server/loop
 import { nextWake, onTimers } from '#etcd/server/loop/timers.ts';
 
 export class Member {
-  readonly #parts: Parts;
+  readonly #parts: ServerState;
   /** Set when it has stopped: it must not be stepped again. */
   #halted = false;
   /** The membership that the world was told last, and what had changed in it by then. */
   #told: { readonly cluster: Membership; readonly changes: number } | undefined;
   /** What the facts of the database rested on when the world was told them last. */
-  #toldOfDatabase: (Pick<DatabaseFacts, 'snapshotIndex' | 'version'> & Pick<Parts['machine'], 'confState'>) | undefined;
+  #toldOfDatabase: (Pick<DatabaseFacts, 'snapshotIndex' | 'version'> & Pick<ServerState['machine'], 'confState'>) | undefined;
 
-  private constructor(parts: Parts) {
+  private constructor(parts: ServerState) {
     this.#parts = parts;
   }
 
@@ -102,7 +102,7 @@ export class Member {
     raft.settings.prng.load(createPrng(seed, `election/${config.name}`).save());
   }
 
-  inspect(question: Inspection): Plain {
+  inspect(question: InspectQuery): Serializable {
     return inspect(this.#parts, question);
   }
 
@@ -118,22 +118,22 @@ export class Member {
 
   /** @param input undefined for the first step */
   #run(input: StepInput | undefined): StepOutput {
-    const m = this.#parts;
-    if (this.#halted) throw new AssertionError(`member ${formatId(m.self)} was stepped after it stopped`);
+    const server = this.#parts;
+    if (this.#halted) throw new AssertionError(`member ${formatId(server.self)} was stepped after it stopped`);
     try {
-      if (input === undefined) begin(m);
-      else takeInput(m, input);
-      if (m.halt === undefined) settle(m);
+      if (input === undefined) begin(server);
+      else takeInput(server, input);
+      if (server.halt === undefined) settle(server);
     } catch (error) {
-      m.halt = haltOf(error, m.out);
+      server.halt = haltOf(error, server.out);
     }
-    this.#halted = m.halt !== undefined;
-    const { halt } = m;
-    const wakeAt = halt === undefined ? nextWake(m) : undefined;
+    this.#halted = server.halt !== undefined;
+    const { halt } = server;
+    const wakeAt = halt === undefined ? nextWake(server) : undefined;
     const cluster = this.#toldCluster();
     const database = this.#toldDatabase();
-    const { messages, replies, saves, trace, nextEvent } = m.out.take();
-    return { wakeAt, messages, replies, saves, trace, nextEvent, status: statusOf(m), cluster, database, halt };
+    const { messages, replies, saves, trace, nextEvent } = server.out.take();
+    return { wakeAt, messages, replies, saves, trace, nextEvent, status: statusOf(server), cluster, database, halt };
   }
 
   /** What the world has to be told of the cluster; undefined if it knows. */
@@ -157,85 +157,85 @@ export class Member {
 }
 
 /** Applies what is known to be committed; then its data may have to be compared before it goes on. */
-function begin(m: Parts): void {
-  drive(m);
-  m.machine.lessor.forgetUnstored();
-  if (m.halt === undefined) beginInitialCheck(m);
+function begin(server: ServerState): void {
+  drive(server);
+  server.machine.lessor.forgetUnstored();
+  if (server.halt === undefined) beginInitialCheck(server);
 }
 
-function takeInput(m: Parts, input: StepInput): void {
-  m.out.now = input.now;
-  m.out.wallOffset = input.wallOffset ?? 0;
+function takeInput(server: ServerState, input: StepInput): void {
+  server.out.now = input.now;
+  server.out.wallOffset = input.wallOffset ?? 0;
   for (const item of input.items) {
-    m.out.cause = item.cause;
-    takeItem(m, item);
-    if (m.halt !== undefined) return;
+    server.out.cause = item.cause;
+    takeItem(server, item);
+    if (server.halt !== undefined) return;
   }
-  drive(m);
-  if (m.halt !== undefined) return;
-  releaseTick(m);
-  releaseHeld(m);
-  concludeCheck(m);
-  if (m.halt === undefined) drive(m);
+  drive(server);
+  if (server.halt !== undefined) return;
+  releaseTick(server);
+  releaseHeld(server);
+  concludeCheck(server);
+  if (server.halt === undefined) drive(server);
 }
 
-function takeItem(m: Parts, item: InboxItem): void {
+function takeItem(server: ServerState, item: InboxItem): void {
   switch (item.type) {
     case 'wake':
-      onTimers(m);
+      onTimers(server);
       return;
     case 'peer':
-      onPeerMessage(m, item.message, item.decision);
+      onPeerMessage(server, item.message, item.decision);
       return;
     case 'unreachable':
-      m.metrics.missed(item.peer, m.peers.isOpen(item.peer));
-      if (m.peers.lost(item.peer)) m.out.log('peer-inactive', brokenPeer(item.peer));
-      m.v2Stats.onFailed(item.peer);
-      onSilentPeer(m, item.peer);
-      m.raft.reportUnreachable(item.peer);
+      server.metrics.missed(item.peer, server.peers.isOpen(item.peer));
+      if (server.peers.lost(item.peer)) server.out.log('peer-inactive', brokenPeer(item.peer));
+      server.v2Stats.onFailed(item.peer);
+      onSilentPeer(server, item.peer);
+      server.raft.reportUnreachable(item.peer);
       return;
     case 'apart':
-      m.peers.apart = item.peers;
+      server.peers.apart = item.peers;
       return;
     case 'probed':
-      m.metrics.wentRound(item.peer, item.micros);
+      server.metrics.wentRound(item.peer, item.micros);
       return;
     case 'complaint':
-      logComplaint(m.config, m.out, item);
+      logComplaint(server.config, server.out, item);
       return;
     case 'snapshot-sent':
-      m.raft.reportSnapshot(item.peer, item.ok ? 'finish' : 'failure');
+      server.raft.reportSnapshot(item.peer, item.ok ? 'finish' : 'failure');
       return;
     case 'saved':
-      onSaved(m, item.op);
+      onSaved(server, item.op);
       return;
     case 'election-timeout':
-      if (item.stepDown === true) m.raft.loseQuorum();
-      else m.raft.campaign();
+      if (item.stepDown === true) server.raft.loseQuorum();
+      else server.raft.campaign();
       return;
     case 'terminate':
-      onTerminate(m);
+      onTerminate(server);
       return;
     case 'trim':
-      trimLog(m);
+      trimLog(server);
       return;
     case 'election-timer':
-      setElectionTimer(m, item.ticks);
+      setElectionTimer(server, item.ticks);
       return;
     case 'arm':
-      m.loop.armed = crashPointOf(item.point);
+      server.loop.armed = crashPointOf(item.point);
       return;
     case 'fail-assertion':
-      throw new AssertionError(`${FORCED_FAILURE}: ${item.reason ?? appliedSoFar(m)}`);
+      throw new AssertionError(`${FORCED_FAILURE}: ${item.reason ?? appliedSoFar(server)}`);
     case 'http':
-      onHttp(m, item);
+      onHttp(server, item);
       return;
     case 'call':
     case 'call-message':
     case 'call-read':
     case 'call-half-close':
     case 'call-cancel':
-      onClientItem(m, item);
+      onClientItem(server, item);
       return;
     default:
       unreachable(item, 'inbox item');
@@ -243,10 +243,11 @@ function takeItem(m: Parts, item: InboxItem): void {
 }
 
 /** What an assertion says that was made to fail: like the others, what it found. */
-const appliedSoFar = (m: Parts): string => `applied ${m.machine.appliedIndex} of ${coreOf(m).log.committed} committed entries`;
+const appliedSoFar = (server: ServerState): string =>
+  `applied ${server.machine.appliedIndex} of ${coreOf(server).log.committed} committed entries`;
 
 /** The cluster as `/members` on the peers' port tells it. */
-const remoteView = ({ clusterId, machine }: Parts): RemoteCluster => ({
+const remoteView = ({ clusterId, machine }: ServerState): RemoteCluster => ({
   id: formatId(clusterId),
   members: machine.cluster.list().map((member) => ({ ...member, id: formatId(member.id) })),
 });
@@ -261,41 +262,41 @@ const brokenPeer = (peer: NodeId) => ({
 const isRaftMessage = (bytes: Bytes): boolean => (bytes[0] ?? 0) < LEASE_MESSAGE;
 
 /** A malformed message is dropped, as a broken stream would be. */
-function onPeerMessage(m: Parts, bytes: Bytes, decision: Decision | undefined): void {
+function onPeerMessage(server: ServerState, bytes: Bytes, decision: ManualAction | undefined): void {
   try {
     const { clusterId, message: inner } = openEnvelope(bytes);
-    if (inner[0] === NOTICE_MESSAGE) return onNotice(m, inner, clusterId, m.out.cause);
-    if (clusterId !== m.clusterId) {
-      if (isRaftMessage(inner)) refuseOtherCluster(m, decodeMessage(inner), clusterId, m.out.cause);
+    if (inner[0] === NOTICE_MESSAGE) return onNotice(server, inner, clusterId, server.out.cause);
+    if (clusterId !== server.clusterId) {
+      if (isRaftMessage(inner)) refuseOtherCluster(server, decodeMessage(inner), clusterId, server.out.cause);
       return;
     }
-    if (inner[0] === CHECK_MESSAGE) return onCheckMessage(m, decodeCheck(inner), m.out.cause);
-    if (isBeforeStart(m)) return; // its Raft does not run yet
-    if (inner[0] === LEASE_MESSAGE) return onLeaseMessage(m, inner, m.out.cause);
-    if (inner[0] === VERSION_MESSAGE) return onVersionMessage(m, inner, m.out.cause);
-    if (inner[0] === PROMOTE_MESSAGE) return onPromoteMessage(m, inner, m.out.cause, promoteFor);
+    if (inner[0] === CHECK_MESSAGE) return onCheckMessage(server, decodeCheck(inner), server.out.cause);
+    if (isBeforeStart(server)) return; // its Raft does not run yet
+    if (inner[0] === LEASE_MESSAGE) return onLeaseMessage(server, inner, server.out.cause);
+    if (inner[0] === VERSION_MESSAGE) return onVersionMessage(server, inner, server.out.cause);
+    if (inner[0] === PROMOTE_MESSAGE) return onPromoteMessage(server, inner, server.out.cause, promoteFor);
     const message = decodeMessage(inner);
-    m.metrics.received(message.from, bytes.length);
-    if (message.to !== m.self) return; // for another that had this address
-    if (m.machine.cluster.isRemoved(message.from)) return refuseRemoved(m, message.from, m.out.cause);
-    const isExpected = isLeader(m) || coreOf(m).lead === message.from;
-    if (m.peers.heard(message.from, m.out.now, isExpected)) m.out.log('peer-active', { 'peer-id': formatId(message.from) });
-    if (message.type === 'MsgApp') m.v2Stats.onReceived(bytes.length, m.out.now);
-    else if (message.type === 'MsgAppResp') m.v2Stats.onAnswered(message.from, m.out.now);
-    m.raft.step(message, decision);
+    server.metrics.received(message.from, bytes.length);
+    if (message.to !== server.self) return; // for another that had this address
+    if (server.machine.cluster.isRemoved(message.from)) return refuseRemoved(server, message.from, server.out.cause);
+    const isExpected = isLeader(server) || coreOf(server).lead === message.from;
+    if (server.peers.heard(message.from, server.out.now, isExpected)) server.out.log('peer-active', { 'peer-id': formatId(message.from) });
+    if (message.type === 'MsgApp') server.v2Stats.onReceived(bytes.length, server.out.now);
+    else if (message.type === 'MsgAppResp') server.v2Stats.onAnswered(message.from, server.out.now);
+    server.raft.step(message, decision);
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
   }
 }
 
-function statusOf(m: Parts): MemberStatus {
-  const core = coreOf(m);
-  const { kv, cluster, appliedIndex } = m.machine;
+function statusOf(server: ServerState): MemberStatus {
+  const core = coreOf(server);
+  const { kv, cluster, appliedIndex } = server.machine;
   const last = core.log.lastId();
   return {
-    id: m.self,
+    id: server.self,
     role: core.role.type,
-    learner: cluster.get(m.self)?.isLearner ?? false,
+    learner: cluster.get(server.self)?.isLearner ?? false,
     term: core.term,
     vote: core.vote,
     lead: core.lead,
@@ -308,8 +309,8 @@ function statusOf(m: Parts): MemberStatus {
     compactRevision: kv.compactRevision,
     electionElapsed: core.electionElapsed,
     electionTimeout: core.randomizedElectionTimeout,
-    nextTickAt: m.loop.nextTickAt,
-    saving: m.loop.saves.find((save) => !save.isDone)?.op ?? 0,
+    nextTickAt: server.loop.nextTickAt,
+    saving: server.loop.saves.find((save) => !save.isDone)?.op ?? 0,
     voters: core.config.voters,
   };
 }

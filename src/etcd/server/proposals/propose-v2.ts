@@ -3,7 +3,7 @@
 import { bytesOfText } from '#base/bytes.ts';
 import { InternalRaftRequest, Request } from '#etcd/api/gen/raft-internal.ts';
 import type { EventId } from '#base/brand.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { register } from '#etcd/server/proposals/propose.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 
@@ -15,9 +15,14 @@ export interface V2Fields extends Partial<Omit<Request, 'ID' | 'Path' | 'Val' | 
 }
 
 /** Puts a v2 request on its way through the log. */
-export function proposeV2(m: Parts, waiter: Waiter, { path, value = '', prevValue = '', ...fields }: V2Fields, cause: EventId): void {
-  const id = m.ids.next();
+export function proposeV2(
+  server: ServerState,
+  waiter: Waiter,
+  { path, value = '', prevValue = '', ...fields }: V2Fields,
+  cause: EventId,
+): void {
+  const id = server.ids.next();
   const bytes = { Path: bytesOfText(path), Val: bytesOfText(value), PrevValue: bytesOfText(prevValue) };
   const v2 = Request.create({ ...fields, ...bytes, ID: id });
-  register(m, { id, waiter, data: InternalRaftRequest.encode(InternalRaftRequest.create({ ID: id, v2 })).finish() }, cause);
+  register(server, { id, waiter, data: InternalRaftRequest.encode(InternalRaftRequest.create({ ID: id, v2 })).finish() }, cause);
 }

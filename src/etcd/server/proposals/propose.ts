@@ -11,7 +11,7 @@ import { extended } from '#base/plain.ts';
 import { NOBODY, ROOT, type AuthInfo } from '#etcd/auth/auth-store.ts';
 import { fail } from '#etcd/server/answers/answer.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
-import { coreOf, requestTimeoutMicros, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
 import type { Proposal, Waiter } from '#etcd/server/state/proposals.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
@@ -28,17 +28,17 @@ interface NewProposal {
 }
 
 /** Registers a proposal; {@link proposeQueued} hands it to the core. */
-export function register(m: Parts, { id, waiter, data, entry = 'EntryNormal' }: NewProposal, cause: EventId): void {
-  const { now } = m.out;
-  m.proposals.add({ id, waiter, data, entry, startedAt: now, deadline: simTime(now + requestTimeoutMicros(m)), event: cause });
+export function register(server: ServerState, { id, waiter, data, entry = 'EntryNormal' }: NewProposal, cause: EventId): void {
+  const { now } = server.out;
+  server.proposals.add({ id, waiter, data, entry, startedAt: now, deadline: simTime(now + requestTimeoutMicros(server)), event: cause });
 }
 
 /** The request of a call on its way to the log, without its header. */
 export type RequestBody = Partial<Omit<InternalRaftRequest, 'ID' | 'header'>>;
 
 /** Proposes what a call asks for, or refuses it as etcd does (processInternalRaftRequestOnce). */
-export function proposeCall(m: Parts, call: CallId, body: RequestBody, cause: EventId): void {
-  proposeEncoded(m, call, (id, who) => encodeRequest(id, body, who), cause);
+export function proposeCall(server: ServerState, call: CallId, body: RequestBody, cause: EventId): void {
+  proposeEncoded(server, call, (id, who) => encodeRequest(id, body, who), cause);
 }
 
 /**
@@ -51,44 +51,44 @@ const HEADER_TAG = 802;
 /**
  * The same for the frequent requests, without encoding again what was checked: it is half of a leader's work for a put.
  */
-export function proposeBody(m: Parts, call: CallId, type: keyof typeof BODY_TAGS, body: Bytes, cause: EventId): void {
+export function proposeBody(server: ServerState, call: CallId, type: keyof typeof BODY_TAGS, body: Bytes, cause: EventId): void {
   const encode = (id: bigint, who: AuthInfo): Bytes => {
     const w = new BinaryWriter().uint32(BODY_TAGS[type]).bytes(body).uint32(HEADER_TAG).fork();
     return RequestHeader.encode({ ID: id, username: who.username, authRevision: BigInt(who.revision) }, w)
       .join()
       .finish();
   };
-  proposeEncoded(m, call, encode, cause);
+  proposeEncoded(server, call, encode, cause);
 }
 
-function proposeEncoded(m: Parts, call: CallId, encode: (id: bigint, who: AuthInfo) => Bytes, cause: EventId): void {
-  if (m.loop.knownCommit > m.machine.appliedIndex + APPLY_GAP_MAX) {
-    fail(m, call, ERRORS.TooManyRequests, cause);
+function proposeEncoded(server: ServerState, call: CallId, encode: (id: bigint, who: AuthInfo) => Bytes, cause: EventId): void {
+  if (server.loop.knownCommit > server.machine.appliedIndex + APPLY_GAP_MAX) {
+    fail(server, call, ERRORS.TooManyRequests, cause);
     return;
   }
-  const open = m.calls.get(call);
-  const isLogin = open?.method === AuthService.Authenticate.path && !versionRules(m.config).checksTokenOfLogin;
-  const who = open === undefined || isLogin ? ({ ok: true, info: NOBODY } as const) : whoAsks(m, open);
+  const open = server.calls.get(call);
+  const isLogin = open?.method === AuthService.Authenticate.path && !versionRules(server.config).checksTokenOfLogin;
+  const who = open === undefined || isLogin ? ({ ok: true, info: NOBODY } as const) : whoAsks(server, open);
   if (!who.ok) {
     // 3.4's alarm handler gives its errors as they are.
-    const isBare = open?.method === MaintenanceService.Alarm.path && !versionRules(m.config).alarmErrorsHaveCodes;
-    fail(m, call, isBare ? bareAuthError(who.error) : who.error, cause);
+    const isBare = open?.method === MaintenanceService.Alarm.path && !versionRules(server.config).alarmErrorsHaveCodes;
+    fail(server, call, isBare ? bareAuthError(who.error) : who.error, cause);
     return;
   }
-  const id = m.ids.next();
+  const id = server.ids.next();
   const data = encode(id, who.info);
-  if (data.length > m.config.maxRequestBytes) {
-    fail(m, call, ERRORS.RequestTooLarge, cause);
+  if (data.length > server.config.maxRequestBytes) {
+    fail(server, call, ERRORS.RequestTooLarge, cause);
     return;
   }
-  register(m, { id, waiter: { type: 'call', call }, data }, cause);
+  register(server, { id, waiter: { type: 'call', call }, data }, cause);
 }
 
 /** Proposes something of the member's own. @param waiter who is to hear of its end */
-export function proposeOwn(m: Parts, body: RequestBody, cause: EventId, waiter: Waiter = { type: 'nobody' }): void {
-  const id = m.ids.next();
-  const who = { username: ROOT, revision: m.machine.auth.isEnabled ? m.machine.auth.revision : 0 };
-  register(m, { id, waiter, data: encodeRequest(id, body, who.revision === 0 ? NOBODY : who) }, cause);
+export function proposeOwn(server: ServerState, body: RequestBody, cause: EventId, waiter: Waiter = { type: 'nobody' }): void {
+  const id = server.ids.next();
+  const who = { username: ROOT, revision: server.machine.auth.isEnabled ? server.machine.auth.revision : 0 };
+  register(server, { id, waiter, data: encodeRequest(id, body, who.revision === 0 ? NOBODY : who) }, cause);
 }
 
 const encodeRequest = (id: bigint, body: RequestBody, { username, revision }: AuthInfo): Bytes =>
@@ -100,28 +100,28 @@ const encodeRequest = (id: bigint, body: RequestBody, { username, revision }: Au
  * Hands what waits to the core, all together: one entry each, one message to each peer. Without a leader they go on
  * waiting, as etcd's node takes no proposal then.
  */
-export function proposeQueued(m: Parts): void {
-  if (!m.proposals.hasQueued) return;
-  const { lead } = coreOf(m);
+export function proposeQueued(server: ServerState): void {
+  if (!server.proposals.hasQueued) return;
+  const { lead } = coreOf(server);
   if (lead === NO_NODE) return;
-  const queued = m.proposals.takeQueued();
+  const queued = server.proposals.takeQueued();
   if (queued.length === 0) return;
-  const { cause } = m.out;
-  m.out.cause = queued[0]?.event ?? cause; // what the core says of it comes from the request
-  const error = m.raft.proposeBatch(queued.map(({ entry, data }) => ({ type: entry, data })));
-  m.out.cause = cause;
+  const { cause } = server.out;
+  server.out.cause = queued[0]?.event ?? cause; // what the core says of it comes from the request
+  const error = server.raft.proposeBatch(queued.map(({ entry, data }) => ({ type: entry, data })));
+  server.out.cause = cause;
   if (error !== undefined) {
-    m.proposals.requeue(queued);
+    server.proposals.requeue(queued);
     return;
   }
   for (const proposal of queued) {
     const { waiter, id } = proposal;
     if (waiter.type !== 'call') continue;
     const { client, call } = waiter.call;
-    const fields = { client, call, request: id, forwarded: lead !== m.self, to: lead };
-    const event = m.out.emit('request-proposed', fields, proposal.event);
-    m.proposals.retrace(id, event);
+    const fields = { client, call, request: id, forwarded: lead !== server.self, to: lead };
+    const event = server.out.emit('request-proposed', fields, proposal.event);
+    server.proposals.retrace(id, event);
     // The core says nothing of what it hands on: the message that carries it comes from here.
-    if (lead !== m.self) m.out.lastRaft = event;
+    if (lead !== server.self) server.out.lastRaft = event;
   }
 }

@@ -2,7 +2,7 @@
 
 import { CERTIFICATE_MARK } from '#etcd/server/contract/step.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { type AuthInfo, NOBODY } from '#etcd/auth/auth-store.ts';
 import { type ApiError, ERRORS, unknownError } from '#etcd/api/errors.ts';
@@ -10,8 +10,8 @@ import { type ApiError, ERRORS, unknownError } from '#etcd/api/errors.ts';
 type WhoAsks = { readonly ok: true; readonly info: AuthInfo } | { readonly ok: false; readonly error: ApiError };
 
 /** Who a call comes from. */
-export function whoAsks(m: Parts, call: Pick<OpenCall, 'token'>): WhoAsks {
-  const { auth } = m.machine;
+export function whoAsks(server: ServerState, call: Pick<OpenCall, 'token'>): WhoAsks {
+  const { auth } = server.machine;
   if (call.token === '') return { ok: true, info: NOBODY };
   if (call.token.startsWith(CERTIFICATE_MARK)) {
     const username = call.token.slice(CERTIFICATE_MARK.length);
@@ -19,9 +19,9 @@ export function whoAsks(m: Parts, call: Pick<OpenCall, 'token'>): WhoAsks {
   }
   if (!auth.isEnabled) {
     // 3.4 looks at a token even then, and knows none.
-    return versionRules(m.config).looksAtTokensWhileOff ? { ok: false, error: ERRORS.InvalidAuthToken } : { ok: true, info: NOBODY };
+    return versionRules(server.config).looksAtTokensWhileOff ? { ok: false, error: ERRORS.InvalidAuthToken } : { ok: true, info: NOBODY };
   }
-  const username = m.tokens.use(call.token, m.out.now);
+  const username = server.tokens.use(call.token, server.out.now);
   if (username === undefined) return { ok: false, error: ERRORS.InvalidAuthToken };
   return { ok: true, info: { username, revision: auth.revision } };
 }

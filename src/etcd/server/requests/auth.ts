@@ -7,17 +7,17 @@ import { passwordHash } from '#etcd/auth/auth-store.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { fail } from '#etcd/server/answers/answer.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { proposeCall, type RequestBody } from '#etcd/server/proposals/propose.ts';
 import { requestRead } from '#etcd/server/kv/read-index.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
-type Handler = (m: Parts, call: OpenCall, body: Bytes) => void;
+type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
 
 const proposing =
   (toRequest: (body: Bytes) => RequestBody): Handler =>
-  (m, call, body) =>
-    proposeCall(m, call.id, toRequest(body), call.event);
+  (server, call, body) =>
+    proposeCall(server, call.id, toRequest(body), call.event);
 
 /** What the entry carries instead of the password. */
 function hashed<R extends { readonly name: string; readonly password: string; readonly hashedPassword: string }>(r: R): R {
@@ -25,10 +25,10 @@ function hashed<R extends { readonly name: string; readonly password: string; re
 }
 
 /** 3.4 has no such method. */
-const authStatus: Handler = (m, call) => {
-  if (!versionRules(m.config).hasNewMethods)
-    fail(m, call.id, { code: Code.Unimplemented, message: 'unknown method AuthStatus for service etcdserverpb.Auth' }, call.event);
-  else proposeCall(m, call.id, { authStatus: rpc.AuthStatusRequest.create({}) }, call.event);
+const authStatus: Handler = (server, call) => {
+  if (!versionRules(server.config).hasNewMethods)
+    fail(server, call.id, { code: Code.Unimplemented, message: 'unknown method AuthStatus for service etcdserverpb.Auth' }, call.event);
+  else proposeCall(server, call.id, { authStatus: rpc.AuthStatusRequest.create({}) }, call.event);
 };
 
 /** Handlers by path. */
@@ -36,7 +36,7 @@ export const AUTH_HANDLERS: readonly (readonly [string, Handler])[] = [
   [AuthService.AuthEnable.path, proposing((body) => ({ authEnable: rpc.AuthEnableRequest.decode(body) }))],
   [AuthService.AuthDisable.path, proposing((body) => ({ authDisable: rpc.AuthDisableRequest.decode(body) }))],
   [AuthService.AuthStatus.path, authStatus],
-  [AuthService.Authenticate.path, (m, call, body) => requestRead(m, call.id, body, call.event)],
+  [AuthService.Authenticate.path, (server, call, body) => requestRead(server, call.id, body, call.event)],
   [AuthService.UserAdd.path, proposing((body) => ({ authUserAdd: hashed(rpc.AuthUserAddRequest.decode(body)) }))],
   [AuthService.UserGet.path, proposing((body) => ({ authUserGet: rpc.AuthUserGetRequest.decode(body) }))],
   [AuthService.UserList.path, proposing((body) => ({ authUserList: rpc.AuthUserListRequest.decode(body) }))],

@@ -27,7 +27,7 @@ import { answerMembers, serveRead } from '#etcd/server/kv/local-reads.ts';
 import { moveLeader } from '#etcd/server/cluster/leader-transfer.ts';
 import { hashBackend, hashKv, status } from '#etcd/server/backend/maintenance.ts';
 import { INNER_CLIENT } from '#etcd/server/state/outbox.ts';
-import { HELD_ITEMS_MAX, type Parts } from '#etcd/server/state/parts.ts';
+import { HELD_ITEMS_MAX, type ServerState } from '#etcd/server/state/parts.ts';
 import { proposeBody, proposeCall } from '#etcd/server/proposals/propose.ts';
 import { refuseOverQuota } from '#etcd/server/backend/quota.ts';
 import { abandonRecipe } from '#etcd/server/requests/recipes.ts';
@@ -41,76 +41,81 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 import { checkHealth, HEALTH_CHECK, HEALTH_WATCH, watchHealth } from '#etcd/server/answers/grpc-health.ts';
 
 type CallItem = Extract<InboxItem, { type: 'call' }>;
-type Handler = (m: Parts, call: OpenCall, body: Bytes) => void;
+type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
 
 /** A client's item. Before this member serves, it waits. */
 export function onClientItem(
-  m: Parts,
+  server: ServerState,
   item: Extract<InboxItem, { type: 'call' | 'call-message' | 'call-read' | 'call-half-close' | 'call-cancel' }>,
 ): void {
-  if (!m.loop.isServing) {
-    if (m.held.length < HELD_ITEMS_MAX) m.held.push(item);
+  if (!server.loop.isServing) {
+    if (server.held.length < HELD_ITEMS_MAX) server.held.push(item);
     return;
   }
   switch (item.type) {
     case 'call':
-      return openCall(m, item);
+      return openCall(server, item);
     case 'call-message': {
-      const call = m.calls.get(item.id);
+      const call = server.calls.get(item.id);
       if (call === undefined) return;
-      if (isCounted(call)) m.metrics.callsOf(call.method).received++;
-      guarded(m, call, () => onStreamMessage(m, call, item.body));
+      if (isCounted(call)) server.metrics.callsOf(call.method).received++;
+      guarded(server, call, () => onStreamMessage(server, call, item.body));
       return;
     }
     case 'call-read':
-      m.calls.taken(item.id, item.bytes);
+      server.calls.taken(item.id, item.bytes);
       return;
     case 'call-half-close': {
-      const call = m.calls.get(item.id);
+      const call = server.calls.get(item.id);
       if (call?.method !== LeaseService.LeaseKeepAlive.path) return;
-      if (isWaiting(m, item.id)) m.calls.open({ ...call, halfClosed: true });
-      else fail(m, item.id, { code: Code.OK, message: '' }, item.cause);
+      if (isWaiting(server, item.id)) server.calls.open({ ...call, halfClosed: true });
+      else fail(server, item.id, { code: Code.OK, message: '' }, item.cause);
       return;
     }
     case 'call-cancel':
-      cancelCall(m, item);
+      cancelCall(server, item);
   }
 }
 
 /** A call begins. @param http how it is answered, if it came over HTTP */
-export function openCall(m: Parts, { id, method, body, token, cause, requireLeader = false }: CallItem, http?: HttpCall): void {
-  const event = m.out.emit(
+export function openCall(server: ServerState, { id, method, body, token, cause, requireLeader = false }: CallItem, http?: HttpCall): void {
+  const event = server.out.emit(
     'request-received',
     { client: id.client, call: id.call, method, key: keyOf(method, body), bytes: body.length },
     cause,
   );
   const plain = { id, method, token, event, ...(requireLeader ? { requireLeader } : {}) };
   const call: OpenCall = http === undefined ? plain : extended(plain, { http });
-  m.calls.open(call);
-  if (http === undefined && id.client !== INNER_CLIENT) m.metrics.add('clientReceivedBytes', body.length);
+  server.calls.open(call);
+  if (http === undefined && id.client !== INNER_CLIENT) server.metrics.add('clientReceivedBytes', body.length);
   if (isCounted(call)) {
-    const counts = m.metrics.callsOf(method);
+    const counts = server.metrics.callsOf(method);
     counts.started++;
     counts.received++;
   }
-  if (isRefused(m, call, refuseForLearner(m, call, body) ?? refuseWithoutLeader(m, call))) return;
+  if (isRefused(server, call, refuseForLearner(server, call, body) ?? refuseWithoutLeader(server, call))) return;
   const handler = HANDLERS.get(method);
   if (handler === undefined) {
     const known = methodByPath(method);
-    fail(m, id, known === undefined ? unimplemented(method) : { code: Code.Unimplemented, message: `${method} is not built yet` }, event);
+    fail(
+      server,
+      id,
+      known === undefined ? unimplemented(method) : { code: Code.Unimplemented, message: `${method} is not built yet` },
+      event,
+    );
     return;
   }
-  guarded(m, call, () => {
-    if (!isRefused(m, call, refuseCaller(m, call, body))) handler(m, call, body);
+  guarded(server, call, () => {
+    if (!isRefused(server, call, refuseCaller(server, call, body))) handler(server, call, body);
   });
 }
 
 /** A learner serves nothing but its status and reads of its own (v3rpc's interceptor). */
-function refuseForLearner(m: Parts, { method, http }: OpenCall, body: Bytes): Refusal {
-  if (m.machine.cluster.get(m.self)?.isLearner !== true || http?.kind === 'health' || method === MaintenanceService.Status.path)
+function refuseForLearner(server: ServerState, { method, http }: OpenCall, body: Bytes): Refusal {
+  if (server.machine.cluster.get(server.self)?.isLearner !== true || http?.kind === 'health' || method === MaintenanceService.Status.path)
     return undefined;
   if (method === KVService.Range.path && isSerializableRange(body)) return undefined;
-  if (method === MaintenanceService.Snapshot.path && versionRules(m.config).learnerGivesSnapshots) return undefined;
+  if (method === MaintenanceService.Snapshot.path && versionRules(server.config).learnerGivesSnapshots) return undefined;
   return ERRORS.NotSupportedForLearner;
 }
 
@@ -124,14 +129,14 @@ function isSerializableRange(body: Bytes): boolean {
 }
 
 /** A body that is not the method's message is refused as gRPC does. */
-function guarded(m: Parts, call: OpenCall, run: () => void): void {
+function guarded(server: ServerState, call: OpenCall, run: () => void): void {
   try {
     run();
   } catch (error) {
     if (!(error instanceof WireError)) throw error;
     // What is no message mostly ends too early, and Go says no more of it.
-    fail(m, call.id, { code: Code.Internal, message: 'grpc: error unmarshalling request: unexpected EOF' }, call.event);
-    if (call.method === WatchService.Watch.path) closeWatchStream(m, call.id);
+    fail(server, call.id, { code: Code.Internal, message: 'grpc: error unmarshalling request: unexpected EOF' }, call.event);
+    if (call.method === WatchService.Watch.path) closeWatchStream(server, call.id);
   }
 }
 
@@ -144,93 +149,93 @@ function keyOf(method: string, body: Bytes): Bytes {
 const NO_KEY = new Uint8Array(0);
 const KEYED: ReadonlySet<string> = new Set([KVService.Range.path, KVService.Put.path, KVService.DeleteRange.path]);
 
-function onStreamMessage(m: Parts, call: OpenCall, body: Bytes): void {
-  if (call.method === WatchService.Watch.path) watchMessage(m, call, body);
-  else if (call.method === LeaseService.LeaseKeepAlive.path) leaseKeepAlive(m, call, body);
+function onStreamMessage(server: ServerState, call: OpenCall, body: Bytes): void {
+  if (call.method === WatchService.Watch.path) watchMessage(server, call, body);
+  else if (call.method === LeaseService.LeaseKeepAlive.path) leaseKeepAlive(server, call, body);
 }
 
-function cancelCall(m: Parts, { id, cause }: Extract<InboxItem, { type: 'call-cancel' }>): void {
-  const call = m.calls.get(id);
+function cancelCall(server: ServerState, { id, cause }: Extract<InboxItem, { type: 'call-cancel' }>): void {
+  const call = server.calls.get(id);
   if (call === undefined) return;
-  if (isCounted(call)) m.metrics.handled(call.method, Code.Canceled);
-  m.calls.close(id);
-  dropWork(m, call, cause);
+  if (isCounted(call)) server.metrics.handled(call.method, Code.Canceled);
+  server.calls.close(id);
+  dropWork(server, call, cause);
 }
 
 export const DEADLINE_EXCEEDED = { code: Code.DeadlineExceeded, message: 'context deadline exceeded' };
 
 /** Ends the calls whose `Grpc-Timeout` is over. What they proposed may still be applied. */
-export function onCallDeadlines(m: Parts): void {
-  for (const call of m.calls.overdue(m.out.now)) {
-    fail(m, call.id, DEADLINE_EXCEEDED, call.event);
-    dropWork(m, call, call.event);
+export function onCallDeadlines(server: ServerState): void {
+  for (const call of server.calls.overdue(server.out.now)) {
+    fail(server, call.id, DEADLINE_EXCEEDED, call.event);
+    dropWork(server, call, call.event);
   }
 }
 
-function dropWork(m: Parts, call: OpenCall, cause: EventId): void {
+function dropWork(server: ServerState, call: OpenCall, cause: EventId): void {
   const { id } = call;
-  abandonRecipe(m, id, cause);
-  m.reads.drop(id);
-  m.loop.blockedReads = m.loop.blockedReads.filter(({ call: read }) => callKey(read) !== callKey(id));
-  const proposal = m.proposals.idOfCall(id);
-  if (proposal !== undefined) m.proposals.take(proposal);
-  if (call.method === WatchService.Watch.path) closeWatchStream(m, id);
-  if (call.http?.kind === 'v2') dropV2(m, id);
+  abandonRecipe(server, id, cause);
+  server.reads.drop(id);
+  server.loop.blockedReads = server.loop.blockedReads.filter(({ call: read }) => callKey(read) !== callKey(id));
+  const proposal = server.proposals.idOfCall(id);
+  if (proposal !== undefined) server.proposals.take(proposal);
+  if (call.method === WatchService.Watch.path) closeWatchStream(server, id);
+  if (call.http?.kind === 'v2') dropV2(server, id);
 }
 
 /** Refuses, or says that there is nothing to refuse. */
-function isRefused(m: Parts, call: OpenCall, refusal: Refusal | ApiError): boolean {
-  if (refusal !== undefined) fail(m, call.id, refusal, call.event);
+function isRefused(server: ServerState, call: OpenCall, refusal: Refusal | ApiError): boolean {
+  if (refusal !== undefined) fail(server, call.id, refusal, call.event);
   return refusal !== undefined;
 }
 
-function range(m: Parts, call: OpenCall, body: Bytes): void {
+function range(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.RangeRequest.decode(body);
-  if (isRefused(m, call, checkRange(request, versionRules(m.config)))) return;
-  if (request.serializable) serveRead(m, { type: 'call', call: call.id, body, event: call.event, since: m.out.now });
-  else requestRead(m, call.id, body, call.event);
+  if (isRefused(server, call, checkRange(request, versionRules(server.config)))) return;
+  if (request.serializable) serveRead(server, { type: 'call', call: call.id, body, event: call.event, since: server.out.now });
+  else requestRead(server, call.id, body, call.event);
 }
 
-function put(m: Parts, call: OpenCall, body: Bytes): void {
+function put(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.PutRequest.decode(body);
-  if (isRefused(m, call, checkPut(request)) || refuseOverQuota(m, call, { put: request })) return;
-  proposeBody(m, call.id, 'put', body, call.event);
+  if (isRefused(server, call, checkPut(request)) || refuseOverQuota(server, call, { put: request })) return;
+  proposeBody(server, call.id, 'put', body, call.event);
 }
 
-function deleteRange(m: Parts, call: OpenCall, body: Bytes): void {
+function deleteRange(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.DeleteRangeRequest.decode(body);
-  if (!isRefused(m, call, checkDelete(request))) proposeBody(m, call.id, 'deleteRange', body, call.event);
+  if (!isRefused(server, call, checkDelete(request))) proposeBody(server, call.id, 'deleteRange', body, call.event);
 }
 
-function txn(m: Parts, call: OpenCall, body: Bytes): void {
+function txn(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.TxnRequest.decode(body);
-  if (isRefused(m, call, checkTxn(request, m.config.maxTxnOps, versionRules(m.config)))) return;
+  if (isRefused(server, call, checkTxn(request, server.config.maxTxnOps, versionRules(server.config)))) return;
   if (isReadOnlyTxn(request)) {
-    if (isSerializableTxn(request)) serveRead(m, { type: 'call', call: call.id, body, event: call.event, since: m.out.now });
-    else requestRead(m, call.id, body, call.event);
+    if (isSerializableTxn(request)) serveRead(server, { type: 'call', call: call.id, body, event: call.event, since: server.out.now });
+    else requestRead(server, call.id, body, call.event);
     return;
   }
-  if (!refuseOverQuota(m, call, { txn: request })) proposeBody(m, call.id, 'txn', body, call.event);
+  if (!refuseOverQuota(server, call, { txn: request })) proposeBody(server, call.id, 'txn', body, call.event);
 }
 
-function leaseGrant(m: Parts, call: OpenCall, body: Bytes): void {
+function leaseGrant(server: ServerState, call: OpenCall, body: Bytes): void {
   const request = rpc.LeaseGrantRequest.decode(body);
-  if (refuseOverQuota(m, call, { leaseGrant: request })) return;
-  const ID = request.ID === 0n ? m.ids.nextLease() : request.ID;
-  proposeCall(m, call.id, { leaseGrant: { ...request, ID } }, call.event);
+  if (refuseOverQuota(server, call, { leaseGrant: request })) return;
+  const ID = request.ID === 0n ? server.ids.nextLease() : request.ID;
+  proposeCall(server, call.id, { leaseGrant: { ...request, ID } }, call.event);
 }
 
-function memberList(m: Parts, call: OpenCall, body: Bytes): void {
-  if (rpc.MemberListRequest.decode(body).linearizable && versionRules(m.config).listsMembersLinearizably)
-    requestRead(m, call.id, body, call.event);
-  else answerMembers(m, call.id, call.event);
+function memberList(server: ServerState, call: OpenCall, body: Bytes): void {
+  if (rpc.MemberListRequest.decode(body).linearizable && versionRules(server.config).listsMembersLinearizably)
+    requestRead(server, call.id, body, call.event);
+  else answerMembers(server, call.id, call.event);
 }
 
 /** Only a user who may do everything, once auth is on. */
 const guardedMaintenance =
   (handler: Handler): Handler =>
-  (m, call, body) => {
-    if (!isRefused(m, call, refuseMaintenance(m, call))) handler(m, call, body);
+  (server, call, body) => {
+    if (!isRefused(server, call, refuseMaintenance(server, call))) handler(server, call, body);
   };
 
 const HANDLERS: ReadonlyMap<string, Handler> = new Map<string, Handler>([
@@ -241,18 +246,24 @@ const HANDLERS: ReadonlyMap<string, Handler> = new Map<string, Handler>([
   [KVService.Put.path, put],
   [KVService.DeleteRange.path, deleteRange],
   [KVService.Txn.path, txn],
-  [KVService.Compact.path, (m, call, body) => proposeCall(m, call.id, { compaction: rpc.CompactionRequest.decode(body) }, call.event)],
-  [WatchService.Watch.path, (m, call, body) => openWatchStream(m, call, body)],
+  [
+    KVService.Compact.path,
+    (server, call, body) => proposeCall(server, call.id, { compaction: rpc.CompactionRequest.decode(body) }, call.event),
+  ],
+  [WatchService.Watch.path, (server, call, body) => openWatchStream(server, call, body)],
   [LeaseService.LeaseGrant.path, leaseGrant],
   [
     LeaseService.LeaseRevoke.path,
-    (m, call, body) => proposeCall(m, call.id, { leaseRevoke: rpc.LeaseRevokeRequest.decode(body) }, call.event),
+    (server, call, body) => proposeCall(server, call.id, { leaseRevoke: rpc.LeaseRevokeRequest.decode(body) }, call.event),
   ],
   [LeaseService.LeaseKeepAlive.path, openLeaseKeepAlive],
   [LeaseService.LeaseTimeToLive.path, leaseTimeToLive],
   [LeaseService.LeaseLeases.path, leaseList],
   [ClusterService.MemberList.path, memberList],
-  [MaintenanceService.Alarm.path, (m, call, body) => proposeCall(m, call.id, { alarm: rpc.AlarmRequest.decode(body) }, call.event)],
+  [
+    MaintenanceService.Alarm.path,
+    (server, call, body) => proposeCall(server, call.id, { alarm: rpc.AlarmRequest.decode(body) }, call.event),
+  ],
   [MaintenanceService.Status.path, status],
   [MaintenanceService.HashKV.path, guardedMaintenance(hashKv)],
   [MaintenanceService.Hash.path, guardedMaintenance(hashBackend)],

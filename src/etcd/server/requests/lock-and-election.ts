@@ -9,61 +9,62 @@ import type { Bytes } from '#base/bytes.ts';
 import { fail } from '#etcd/server/answers/answer.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { newRecipe, type Recipe } from '#etcd/server/state/inner-calls.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { ownerRange } from '#etcd/server/requests/recipe-requests.ts';
 import { observe, openSession } from '#etcd/server/requests/recipes.ts';
 
-type Handler = (m: Parts, call: OpenCall, body: Bytes) => void;
+type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
 
-const inSession = (m: Parts, call: OpenCall, fields: Partial<Recipe>): void =>
-  openSession(m, newRecipe(call, 'session', fields), call.event);
+const inSession = (server: ServerState, call: OpenCall, fields: Partial<Recipe>): void =>
+  openSession(server, newRecipe(call, 'session', fields), call.event);
 
 /** What the client was told of its leadership. */
-function ofLeader(m: Parts, call: OpenCall, leader: election.LeaderKey | undefined, fields: Partial<Recipe> = {}): void {
-  if (leader === undefined) fail(m, call.id, { code: Code.Unknown, message: '"leader" field must be provided' }, call.event);
-  else inSession(m, call, { name: leader.name, key: leader.key, revision: leader.rev, lease: leader.lease, ...fields });
+function ofLeader(server: ServerState, call: OpenCall, leader: election.LeaderKey | undefined, fields: Partial<Recipe> = {}): void {
+  if (leader === undefined) fail(server, call.id, { code: Code.Unknown, message: '"leader" field must be provided' }, call.event);
+  else inSession(server, call, { name: leader.name, key: leader.key, revision: leader.rev, lease: leader.lease, ...fields });
 }
 
 /** Handlers by path. */
 export const CONCURRENCY_HANDLERS: readonly (readonly [string, Handler])[] = [
   [
     LockService.Lock.path,
-    (m, call, body) => {
+    (server, call, body) => {
       const { name, lease } = lock.LockRequest.decode(body);
-      inSession(m, call, { name: name.slice(), lease });
+      inSession(server, call, { name: name.slice(), lease });
     },
   ],
   [
     LockService.Unlock.path,
-    (m, call, body) => {
+    (server, call, body) => {
       const { key } = lock.UnlockRequest.decode(body);
-      m.inner.ask(newRecipe(call, 'question', {}), KVService.DeleteRange, DeleteRangeRequest.create({ key }), call.event);
+      server.inner.ask(newRecipe(call, 'question', {}), KVService.DeleteRange, DeleteRangeRequest.create({ key }), call.event);
     },
   ],
   [
     ElectionService.Campaign.path,
-    (m, call, body) => {
+    (server, call, body) => {
       const { name, lease, value } = election.CampaignRequest.decode(body);
-      inSession(m, call, { name: name.slice(), lease, value: value.slice() });
+      inSession(server, call, { name: name.slice(), lease, value: value.slice() });
     },
   ],
   [
     ElectionService.Proclaim.path,
-    (m, call, body) => {
+    (server, call, body) => {
       const { leader, value } = election.ProclaimRequest.decode(body);
-      ofLeader(m, call, leader, { value: value.slice() });
+      ofLeader(server, call, leader, { value: value.slice() });
     },
   ],
-  [ElectionService.Resign.path, (m, call, body) => ofLeader(m, call, election.ResignRequest.decode(body).leader)],
+  [ElectionService.Resign.path, (server, call, body) => ofLeader(server, call, election.ResignRequest.decode(body).leader)],
   [
     ElectionService.Leader.path,
-    (m, call, body) => {
+    (server, call, body) => {
       const { name } = election.LeaderRequest.decode(body);
-      m.inner.ask(newRecipe(call, 'question', {}), KVService.Range, ownerRange(name), call.event);
+      server.inner.ask(newRecipe(call, 'question', {}), KVService.Range, ownerRange(name), call.event);
     },
   ],
   [
     ElectionService.Observe.path,
-    (m, call, body) => observe(m, newRecipe(call, 'observe-find', { name: election.LeaderRequest.decode(body).name.slice() }), call.event),
+    (server, call, body) =>
+      observe(server, newRecipe(call, 'observe-find', { name: election.LeaderRequest.decode(body).name.slice() }), call.event),
   ],
 ];

@@ -16,10 +16,10 @@ import { readConfState, writeConfState } from '#etcd/raft/codec/state-codec.ts';
 import { EMPTY_CONF_STATE } from '#etcd/raft/state.ts';
 import { readV2Store, writeV2Store } from '#etcd/v2store/store-codec.ts';
 import { Alarms } from '#etcd/server/state/alarms.ts';
-import { breaks } from '#etcd/server/contract/broken-rules.ts';
+import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { Membership } from '#etcd/server/state/membership.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
-import type { Parts, StateMachine } from '#etcd/server/state/parts.ts';
+import type { ServerState, StateMachine } from '#etcd/server/state/parts.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { freshV2Store, NAMESPACES } from '#etcd/server/state/v2-store.ts';
@@ -29,7 +29,7 @@ const FORM = { oldest: 6, newest: 6 };
 
 /** The store of 3.6 is that of 3.5. With etcd's issue 18089 brought back on purpose, it compacts as 3.4.23's did. */
 export const storeProfile = (config: MemberConfig): MvccProfile =>
-  breaks(config, 'compact-tombstone') || config.profile === '3.4.23' ? '3.4.23' : '3.5';
+  isRuleDisabled(config, 'compact-tombstone') || config.profile === '3.4.23' ? '3.4.23' : '3.5';
 
 /** @param clusterVersion undefined while there is none */
 export function checkpointing(config: MemberConfig, clusterVersion?: string): Checkpointing {
@@ -108,23 +108,23 @@ export function decodeImage(bytes: Bytes, config: MemberConfig): StateMachine {
 }
 
 /** Replaces the state machine by a snapshot's. Watchers stay and go through history again from where they were. */
-export function installImage(m: Parts, data: Bytes): void {
-  const { kv, ...rest } = decodeImage(data, m.config);
-  m.machine.kv.replaceState(kv.state());
-  if (breaks(m.config, 'watch-back-in-time')) forgetFuture(m);
+export function installImage(server: ServerState, data: Bytes): void {
+  const { kv, ...rest } = decodeImage(data, server.config);
+  server.machine.kv.replaceState(kv.state());
+  if (isRuleDisabled(server.config, 'watch-back-in-time')) forgetFuture(server);
   // Watchers of the v2 store stay where they are, and hear of what comes after the snapshot: etcd has the same gap.
-  rest.v2.hub.takeWatchers(m.machine.v2.hub);
-  Object.assign(m.machine, rest);
-  m.machine.kv.interruptCompactions();
-  m.loop.compactionAt = simTime(m.machine.kv.isCompacting ? m.out.now : 0);
+  rest.v2.hub.takeWatchers(server.machine.v2.hub);
+  Object.assign(server.machine, rest);
+  server.machine.kv.interruptCompactions();
+  server.loop.compactionAt = simTime(server.machine.kv.isCompacting ? server.out.now : 0);
 }
 
 /**
  * Broken on purpose (etcd issue 15271): a watcher that waits for a later revision than the snapshot's is told of
  * everything after the snapshot.
  */
-function forgetFuture(m: Parts): void {
-  const next = m.machine.kv.currentRevision + 1;
-  for (const { stream } of m.watches.all())
-    for (const watcher of m.machine.kv.stream(stream).watchers()) watcher.minRevision = Math.min(watcher.minRevision, next);
+function forgetFuture(server: ServerState): void {
+  const next = server.machine.kv.currentRevision + 1;
+  for (const { stream } of server.watches.all())
+    for (const watcher of server.machine.kv.stream(stream).watchers()) watcher.minRevision = Math.min(watcher.minRevision, next);
 }

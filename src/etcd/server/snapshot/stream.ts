@@ -13,7 +13,7 @@ import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { encodeImage } from '#etcd/server/snapshot/image.ts';
 import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
 import { dbSizeOf } from '#etcd/server/backend/maintenance.ts';
-import { storageVersion, type Parts } from '#etcd/server/state/parts.ts';
+import { storageVersion, type ServerState } from '#etcd/server/state/parts.ts';
 import { encodeDatabase, encodeSnapshotFile } from '#etcd/server/snapshot/file.ts';
 
 /** etcd's snapshotSendBufferSize. */
@@ -22,52 +22,54 @@ const HASH_BYTES = 32;
 
 const sizeFields = (total: number) => ({ 'total-bytes': total, size: humanBytes(total) });
 
-function versionField(m: Parts): Readonly<Record<string, string>> {
-  const version = storageVersion(m);
+function versionField(server: ServerState): Readonly<Record<string, string>> {
+  const version = storageVersion(server);
   return version === undefined ? {} : { 'storage-version': version };
 }
 
 /** The database as it lies on the disk. */
-export const databaseFile = (m: Parts): Bytes => encodeDatabase(encodeImage(m.machine), dbSizeOf(m).total);
+export const databaseFile = (server: ServerState): Bytes => encodeDatabase(encodeImage(server.machine), dbSizeOf(server).total);
 
 /** Takes the picture that is sent; the pieces follow as the client takes them. */
-export function sendSnapshot(m: Parts, call: OpenCall): void {
-  const file = encodeSnapshotFile(databaseFile(m));
-  m.out.log('snapshot-sending', { ...sizeFields(file.length - HASH_BYTES), ...versionField(m) }, call.event);
-  m.snapshots.add({ call: call.id, file, sent: 0 });
+export function sendSnapshot(server: ServerState, call: OpenCall): void {
+  const file = encodeSnapshotFile(databaseFile(server));
+  server.out.log('snapshot-sending', { ...sizeFields(file.length - HASH_BYTES), ...versionField(server) }, call.event);
+  server.snapshots.add({ call: call.id, file, sent: 0 });
 }
 
 /** Sends pieces of the snapshots as far as their clients take them. */
-export function deliverSnapshots(m: Parts): void {
-  for (const sending of m.snapshots.all()) {
-    const call = m.calls.get(sending.call);
-    if (call === undefined) m.snapshots.remove(sending.call);
-    else while (m.calls.hasRoom(call.id) && !sendPiece(m, call, sending));
+export function deliverSnapshots(server: ServerState): void {
+  for (const sending of server.snapshots.all()) {
+    const call = server.calls.get(sending.call);
+    if (call === undefined) server.snapshots.remove(sending.call);
+    else while (server.calls.hasRoom(call.id) && !sendPiece(server, call, sending));
   }
 }
 
 /** @returns whether that was the last one */
-function sendPiece(m: Parts, call: OpenCall, sending: Sending): boolean {
+function sendPiece(server: ServerState, call: OpenCall, sending: Sending): boolean {
   const { file, sent } = sending;
   const total = file.length - HASH_BYTES;
   const isHash = sent === total;
   const end = isHash ? file.length : Math.min(sent + PIECE_BYTES, total);
   const size = sizeFields(total);
-  const event = isHash ? m.out.log('snapshot-checksum', { 'total-bytes': total, 'checksum-size': HASH_BYTES }, call.event) : call.event;
+  const event = isHash
+    ? server.out.log('snapshot-checksum', { 'total-bytes': total, 'checksum-size': HASH_BYTES }, call.event)
+    : call.event;
   const piece = SnapshotResponse.create({
     remainingBytes: BigInt(isHash ? 0 : total - end),
     blob: file.slice(sent, end),
-    version: storageVersion(m) ?? '',
+    version: storageVersion(server) ?? '',
   });
-  stream(m, call, MaintenanceService.Snapshot, piece, event);
+  stream(server, call, MaintenanceService.Snapshot, piece, event);
   sending.sent = end;
   if (!isHash) return false;
-  m.snapshots.remove(call.id);
+  server.snapshots.remove(call.id);
   fail(
-    m,
+    server,
     call.id,
     { code: Code.OK, message: '' },
-    m.out.log('snapshot-sent', { ...size, took: storageVersion(m) === undefined ? 'now' : '0s', ...versionField(m) }, event),
+    server.out.log('snapshot-sent', { ...size, took: storageVersion(server) === undefined ? 'now' : '0s', ...versionField(server) }, event),
   );
   return true;
 }

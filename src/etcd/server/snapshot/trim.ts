@@ -6,7 +6,7 @@
 import { logIndex } from '#base/brand.ts';
 import { purgeSnapshots } from '#etcd/wal/snapshot-files.ts';
 import { takeSnapshot } from '#etcd/server/snapshot/raft-snapshots.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 
 /** Bytes of applied entries that every member keeps. */
 const KEPT_BYTES = 4 * 1024 * 1024;
@@ -14,27 +14,27 @@ const KEPT_BYTES = 4 * 1024 * 1024;
 const CATCH_UP_BYTES = 128 * 1024 * 1024;
 
 /** Does nothing if no entry was applied since the last snapshot, or if applied entries are still being saved. */
-export function trimLog(m: Parts): void {
-  const { appliedIndex } = m.machine;
-  if (appliedIndex <= m.loop.snapshotIndex || m.log.lastIndex() < appliedIndex) return;
-  takeSnapshot(m, entriesToKeep(m));
-  m.wal.cut();
+export function trimLog(server: ServerState): void {
+  const { appliedIndex } = server.machine;
+  if (appliedIndex <= server.loop.snapshotIndex || server.log.lastIndex() < appliedIndex) return;
+  takeSnapshot(server, entriesToKeep(server));
+  server.wal.cut();
   // Recovery starts in the segment that holds the snapshot's own index.
-  m.wal.release(logIndex(appliedIndex - 1), 1);
-  purgeSnapshots(m.disk, 1);
-  m.disk.flush();
+  server.wal.release(logIndex(appliedIndex - 1), 1);
+  purgeSnapshots(server.disk, 1);
+  server.disk.flush();
 }
 
-function entriesToKeep(m: Parts): number {
-  const { appliedIndex } = m.machine;
-  const matched = Math.min(...Array.from(m.raft.basicStatus().progressById.values(), ({ match }) => match));
+function entriesToKeep(server: ServerState): number {
+  const { appliedIndex } = server.machine;
+  const matched = Math.min(...Array.from(server.raft.basicStatus().progressById.values(), ({ match }) => match));
   let kept = 0;
   let bytes = 0;
-  for (const { index, data } of m.log.state().entries.toReversed()) {
+  for (const { index, data } of server.log.state().entries.toReversed()) {
     if (index > appliedIndex) continue;
     bytes += data.length;
     if (bytes > (index > matched ? CATCH_UP_BYTES : KEPT_BYTES)) break;
     kept++;
   }
-  return Math.min(kept, m.config.snapshotCatchUpEntries);
+  return Math.min(kept, server.config.snapshotCatchUpEntries);
 }

@@ -14,7 +14,7 @@ import { openWal, snapshotMarks } from '#etcd/wal/open-wal.ts';
 import { loadNewestSnapshot } from '#etcd/wal/snapshot-files.ts';
 import { Wal } from '#etcd/wal/wal.ts';
 import { bootstrapOf } from '#etcd/server/start/bootstrap.ts';
-import { breaks } from '#etcd/server/contract/broken-rules.ts';
+import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import type { MemberConfig, StartInfo } from '#etcd/server/contract/step.ts';
 import { decodeImage, freshMachine } from '#etcd/server/snapshot/image.ts';
 import type { Outbox } from '#etcd/server/state/outbox.ts';
@@ -72,7 +72,7 @@ export function recover(config: MemberConfig, disk: Disk, out: Outbox): Stored {
   // seed 1018).
   disk.flush();
   const machine = file === undefined ? freshMachine(config) : decodeImage(file.data, config);
-  if (breaks(config, 'revision-regression')) forgetNewestRevision(machine.kv.state());
+  if (isRuleDisabled(config, 'revision-regression')) forgetNewestRevision(machine.kv.state());
   const log = new MemoryStorage();
   if (file !== undefined) log.applySnapshot({ ...mark, confState: machine.confState, data: EMPTY_BYTES });
   // A snapshot is only taken of what is committed, also where the hard state that says so was not written again.

@@ -13,7 +13,7 @@ import { RawNode } from '#etcd/raft/raw-node.ts';
 import type { RaftConfig } from '#etcd/raft/start.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
 import { hasWal } from '#etcd/wal/wal.ts';
-import { breaks, coreBroken } from '#etcd/server/contract/broken-rules.ts';
+import { isRuleDisabled, coreBroken } from '#etcd/server/contract/broken-rules.ts';
 import { Tokens } from '#etcd/auth/tokens.ts';
 import { IDLE } from '#etcd/server/state/backend.ts';
 import { Calls } from '#etcd/server/state/calls.ts';
@@ -24,7 +24,15 @@ import { InnerCalls } from '#etcd/server/state/inner-calls.ts';
 import { STOP_DELAY_MICROS } from '#etcd/server/cluster/peer-notice.ts';
 import { Metrics } from '#etcd/server/state/metrics.ts';
 import type { Outbox } from '#etcd/server/state/outbox.ts';
-import { loopOf, machineOf, OLDEST_STORAGE, partsOf, type LoopState, type Parts, type StateMachine } from '#etcd/server/state/parts.ts';
+import {
+  loopOf,
+  machineOf,
+  OLDEST_STORAGE,
+  partsOf,
+  type LoopState,
+  type ServerState,
+  type StateMachine,
+} from '#etcd/server/state/parts.ts';
 import { Peers } from '#etcd/server/state/peers.ts';
 import { Proposals } from '#etcd/server/state/proposals.ts';
 import { freshChecks } from '#etcd/server/cluster/corruption-check.ts';
@@ -64,9 +72,9 @@ export function raftSettings(
     asyncStorageWrites: config.storage === 'async',
     maxSizePerMessage: MESSAGE_BYTES_MAX,
     maxInflightMessages: INFLIGHT_MESSAGES_MAX,
-    checkQuorum: config.checkQuorum && !breaks(config, 'no-check-quorum'),
-    preVote: config.preVote && !breaks(config, 'no-pre-vote'),
-    disableConfChangeValidation: breaks(config, 'many-conf-changes'),
+    checkQuorum: config.checkQuorum && !isRuleDisabled(config, 'no-check-quorum'),
+    preVote: config.preVote && !isRuleDisabled(config, 'no-pre-vote'),
+    disableConfChangeValidation: isRuleDisabled(config, 'many-conf-changes'),
     onEvent,
     broken: coreBroken(config),
   };
@@ -133,7 +141,7 @@ function checkStorageVersion(config: MemberConfig, { migratedTo }: StartInfo, ou
 }
 
 /** Starts a member on its disk. @throws StartError when etcd would refuse to start */
-export function startParts(config: MemberConfig, info: StartInfo, disk: Disk, out: Outbox): Parts {
+export function startParts(config: MemberConfig, info: StartInfo, disk: Disk, out: Outbox): ServerState {
   logBegin(config, out, hasWal(disk));
   checkStorageVersion(config, info, out);
   const { wal, log, machine, isFresh, entries } = hasWal(disk) ? recover(config, disk, out) : begin(config, info, disk);
@@ -184,7 +192,7 @@ export function startParts(config: MemberConfig, info: StartInfo, disk: Disk, ou
   const prng = createPrng(config.seed, `election/${config.name}/${info.incarnation}`);
   const raft = RawNode.start({ ...raftSettings(config, id, sink), storage: log, prng, applied: machine.appliedIndex });
   const ids = RequestIds.create(id, wallMicrosOf(config, momentOf(out)) / 1000);
-  const m = partsOf({
+  const server = partsOf({
     config,
     info,
     self: id,
@@ -216,24 +224,24 @@ export function startParts(config: MemberConfig, info: StartInfo, disk: Disk, ou
     transfers: [],
     halt: undefined,
   });
-  logStores(m);
+  logStores(server);
   // Its peers tell etcd's at once; a removed member asks nothing of anybody here.
   if (machine.cluster.isRemoved(id)) loop.stopAt = simTime(info.now + STOP_DELAY_MICROS);
-  adjustTicks(m);
-  logListeners(m);
-  publish(m, out.cause);
-  return m;
+  adjustTicks(server);
+  logListeners(server);
+  publish(server, out.cause);
+  return server;
 }
 
 /** Lets most of the first election timeout pass at once: nobody is there to wait for (etcd's adjustTicks). */
-function adjustTicks(m: Parts): void {
-  const members = Math.max(m.machine.cluster.size, m.config.initialCluster.length);
+function adjustTicks(server: ServerState): void {
+  const members = Math.max(server.machine.cluster.size, server.config.initialCluster.length);
   if (members > 1) {
-    m.loop.forwardTicksAt = simTime(m.out.now + FORWARD_DELAY_MICROS);
-    m.out.log('election-tick-advance', { 'election-ticks': electionTicks(m) });
+    server.loop.forwardTicksAt = simTime(server.out.now + FORWARD_DELAY_MICROS);
+    server.out.log('election-tick-advance', { 'election-ticks': electionTicks(server) });
     return;
   }
-  const ticks = electionTicks(m) - 1;
-  m.out.log('single-node-fast-forward', { 'local-member-id': formatId(m.self), ...tickFields(m, ticks) });
-  forwardTicks(m, ticks);
+  const ticks = electionTicks(server) - 1;
+  server.out.log('single-node-fast-forward', { 'local-member-id': formatId(server.self), ...tickFields(server, ticks) });
+  forwardTicks(server, ticks);
 }

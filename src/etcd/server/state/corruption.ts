@@ -2,7 +2,7 @@
 
 import { type NodeId, simTime, type SimTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
-import { decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
 
 /** A comparison under way. */
 export interface CheckRound {
@@ -62,7 +62,7 @@ export class CorruptionChecks {
     const { hashes, compactAt, checked } = this;
     const more = compactAt === 0 ? {} : { compactAt, checked };
     const state = isPlain ? (this.round ?? null) : { round: this.round ?? null, hashes, ...more };
-    w.bytes(encodePlain(state as unknown as Plain)); // plain data; its types have no index signature
+    w.bytes(encodePlain(state as unknown as Serializable)); // plain data; its types have no index signature
   }
 
   /** @throws DecodeError */

@@ -8,10 +8,10 @@
 import type { ResponseHeader } from '#etcd/api/gen/rpc.ts';
 import type { Method } from '#etcd/api/rpc.ts';
 import type { EventId } from '#base/brand.ts';
-import { present } from '#base/assert.ts';
+import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Reader, Writer } from '#base/codec.ts';
-import { decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
 import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { INNER_CLIENT, type InnerReply } from '#etcd/server/state/outbox.ts';
@@ -114,7 +114,7 @@ export class InnerCalls {
   save(w: Writer): void {
     w.varint(this.#lastCall).varint(this.#recipes.size);
     // A recipe is plain data; its type has no index signature.
-    for (const recipe of this.#recipes.values()) w.bytes(encodePlain(recipe as unknown as Plain)); // see above
+    for (const recipe of this.#recipes.values()) w.bytes(encodePlain(recipe as unknown as Serializable)); // see above
   }
 
   /** @throws DecodeError */
@@ -145,4 +145,4 @@ const NOTHING: Bytes = new Uint8Array(0);
 
 /** The header of an inner answer. */
 export const headerIn = (response: { readonly header: ResponseHeader | undefined }): ResponseHeader =>
-  present(response.header, () => 'an answer without a header');
+  assertDefined(response.header, () => 'an answer without a header');

@@ -5,7 +5,7 @@
 
 import { NO_EVENT, type EventId, type NodeId, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { encodePlain, extended, type Plain } from '#base/plain.ts';
+import { encodePlain, extended, type Serializable } from '#base/plain.ts';
 import { TraceWriter, type TraceFields, type TraceKind } from '#etcd/trace/event.ts';
 import type { CallId, OutMessage, Reply, SaveRequest } from '#etcd/server/contract/step.ts';
 import { sealEnvelope } from '#etcd/server/contract/envelope.ts';
@@ -69,7 +69,7 @@ export class Outbox {
   }
 
   /** A line of etcd's log. @param text the line's own text where it names members; its id stays */
-  log(line: LogLineName, fields: { readonly [key: string]: Plain } = {}, cause: EventId = this.cause, text?: string): EventId {
+  log(line: LogLineName, fields: { readonly [key: string]: Serializable } = {}, cause: EventId = this.cause, text?: string): EventId {
     const { id, level, message } = LOG_LINES[line];
     const logger = line.startsWith('leader-') ? 'raft' : '';
     return this.emit(

@@ -8,7 +8,7 @@ import type { SnapshotStreams, WatchStreams } from '#etcd/server/state/streams.t
 import type { ApplyJob, ForwardedCall, LeaderTransfer, LeaseWait } from '#etcd/server/state/waits.ts';
 import type { EventId, LogIndex, NodeId, SimTime, Term } from '#base/brand.ts';
 import type { ConfState } from '#etcd/raft/state.ts';
-import type { Core } from '#etcd/raft/core.ts';
+import type { RaftState } from '#etcd/raft/core.ts';
 import type { MemoryStorage } from '#etcd/raft/log/memory-storage.ts';
 import type { RawNode } from '#etcd/raft/raw-node.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
@@ -181,7 +181,7 @@ export interface CompactWait {
   readonly revision: number;
 }
 
-export interface Parts {
+export interface ServerState {
   readonly config: MemberConfig;
   readonly info: StartInfo;
   readonly self: NodeId;
@@ -228,7 +228,7 @@ export interface Parts {
  * order is thrown away and compiled again, which made the first seeks of a process several times as slow as the later
  * ones.
  */
-export const partsOf = (from: Parts): Parts => ({
+export const partsOf = (from: ServerState): ServerState => ({
   config: from.config,
   info: from.info,
   self: from.self,
@@ -264,14 +264,14 @@ export const partsOf = (from: Parts): Parts => ({
 export const HELD_ITEMS_MAX = 4096;
 
 /** The core's state, for cheap reads. */
-export const coreOf = (m: Parts): Core => m.raft.core;
-export const isLeader = (m: Parts): boolean => coreOf(m).role.type === 'leader';
+export const coreOf = (server: ServerState): RaftState => server.raft.core;
+export const isLeader = (server: ServerState): boolean => coreOf(server).role.type === 'leader';
 
 /** µs: five seconds for disks and networks, and two elections (etcd's ReqTimeout). */
-export const requestTimeoutMicros = (m: Parts): number => 5_000_000 + 2 * m.config.electionMicros;
+export const requestTimeoutMicros = (server: ServerState): number => 5_000_000 + 2 * server.config.electionMicros;
 
 /** The modelled server version. */
-export const serverVersion = (m: Pick<Parts, 'config'>): string => versionRules(m.config).serverVersion;
+export const serverVersion = (server: Pick<ServerState, 'config'>): string => versionRules(server.config).serverVersion;
 
 /** What a database that does not say its version is read as. */
 export const OLDEST_STORAGE = '3.5.0';
@@ -280,16 +280,19 @@ export const OLDEST_STORAGE = '3.5.0';
  * Of which version the form of this member's database is: it follows the cluster's version at once. Undefined before
  * there is one.
  */
-export function storageVersion(m: Parts): string | undefined {
-  const { version } = m.machine.cluster;
-  if (version === undefined || !versionRules(m.config).hasStorageVersion) return undefined;
+export function storageVersion(server: ServerState): string | undefined {
+  const { version } = server.machine.cluster;
+  if (version === undefined || !versionRules(server.config).hasStorageVersion) return undefined;
   return version < OLDEST_STORAGE ? OLDEST_STORAGE : version; // 3.6 is the newest here, so that texts compare as versions
 }
 
 /** The cluster version that a leader sets. */
-export const clusterVersion = (m: Parts): string => versionRules(m.config).clusterVersion;
+export const clusterVersion = (server: ServerState): string => versionRules(server.config).clusterVersion;
 
 /** What a member of 3.6 found in its database at its start, if the entry at `index` had been applied to that. */
-export function knownDatabase({ config, info: { database } }: Pick<Parts, 'config' | 'info'>, index: number): DatabaseFacts | undefined {
+export function knownDatabase(
+  { config, info: { database } }: Pick<ServerState, 'config' | 'info'>,
+  index: number,
+): DatabaseFacts | undefined {
   return versionRules(config).startsFromDatabase && database !== undefined && index <= database.applied ? database : undefined;
 }

@@ -5,7 +5,7 @@
 
 import type { Reader, Writer } from '#base/codec.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { decodePlain, encodePlain, type Plain } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
 import type { V2Result } from '#etcd/v2store/store.ts';
 import { callKey } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
@@ -59,7 +59,7 @@ export class V2Calls {
   save(w: Writer): void {
     const rows = [...this.#open].map(([key, call]) => ({ key, call, id: this.#watches.get(key) }));
     // Calls are plain data; their type has no index signature.
-    w.bool(this.hasAuthDirectories).bytes(encodePlain(rows as unknown as Plain)); // see above
+    w.bool(this.hasAuthDirectories).bytes(encodePlain(rows as unknown as Serializable)); // see above
   }
 
   /** @throws DecodeError */

@@ -7,7 +7,7 @@
 import { FOREVER, V2Store, type V2Result } from '#etcd/v2store/store.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { ClusterMember } from '#etcd/server/state/membership.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
 
 const CLUSTER = '/0';
@@ -53,20 +53,21 @@ const raftAttributes = ({ peerUrls, isLearner }: ClusterMember): string =>
   `{"peerURLs":${JSON.stringify(peerUrls)}${isLearner ? ',"isLearner":true' : ''}}`;
 
 /** A member is added. */
-export const keepAdded = (m: Parts, member: ClusterMember): V2Result =>
-  m.machine.v2.create(`${pathOfMember(member)}/${RAFT_ATTRIBUTES}`, false, file(raftAttributes(member)), wallNanos(m));
+export const keepAdded = (server: ServerState, member: ClusterMember): V2Result =>
+  server.machine.v2.create(`${pathOfMember(member)}/${RAFT_ATTRIBUTES}`, false, file(raftAttributes(member)), wallNanos(server));
 
 /** A member's peer URLs, or whether it votes, changed. */
-export const keepChanged = (m: Parts, member: ClusterMember): V2Result =>
-  m.machine.v2.update(`${pathOfMember(member)}/${RAFT_ATTRIBUTES}`, raftAttributes(member), FOREVER, wallNanos(m));
+export const keepChanged = (server: ServerState, member: ClusterMember): V2Result =>
+  server.machine.v2.update(`${pathOfMember(member)}/${RAFT_ATTRIBUTES}`, raftAttributes(member), FOREVER, wallNanos(server));
 
 /** A member is removed. */
-export function keepRemoved(m: Parts, id: bigint): void {
-  const { v2 } = m.machine;
-  const now = wallNanos(m);
+export function keepRemoved(server: ServerState, id: bigint): void {
+  const { v2 } = server.machine;
+  const now = wallNanos(server);
   v2.delete(`${MEMBERS}/${formatId(id)}`, { dir: true, recursive: true }, now);
   v2.create(`${REMOVED}/${formatId(id)}`, false, file(''), now);
 }
 
 /** A member published itself, or a leader the cluster's version. */
-export const keepSet = (m: Parts, path: string, value: string): V2Result => m.machine.v2.set(path, file(value), wallNanos(m));
+export const keepSet = (server: ServerState, path: string, value: string): V2Result =>
+  server.machine.v2.set(path, file(value), wallNanos(server));

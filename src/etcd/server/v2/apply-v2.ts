@@ -6,7 +6,7 @@ import { nodeId, simTime, type EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Lifetime, V2Result } from '#etcd/v2store/store.ts';
 import { onVersionSet } from '#etcd/server/cluster/version-monitor.ts';
-import { isLeader, type Parts } from '#etcd/server/state/parts.ts';
+import { isLeader, type ServerState } from '#etcd/server/state/parts.ts';
 import { parseAttributes } from '#etcd/server/cluster/publish.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
@@ -29,27 +29,27 @@ export interface V2Applied {
 /**
  * Applies a request of the log. What members say of themselves, and the cluster's version, change the membership too.
  */
-export function applyV2(m: Parts, r: Request): V2Applied {
+export function applyV2(server: ServerState, r: Request): V2Applied {
   const path = textOfBytes(r.Path);
   if (r.Method === 'PUT' && isPlainSet(r)) {
     if (path === VERSION_KEY) {
-      onVersionSet(m, textOfBytes(r.Val));
-      keepSet(m, path, textOfBytes(r.Val));
+      onVersionSet(server, textOfBytes(r.Val));
+      keepSet(server, path, textOfBytes(r.Val));
       return { what: 'cluster-version', key: undefined, result: undefined };
     }
     const attributes = parseAttributes(r);
     if (attributes !== undefined) {
-      m.machine.cluster.publish(nodeId(attributes.id), attributes.name, attributes.clientUrls);
-      if (m.machine.cluster.get(nodeId(attributes.id)) !== undefined) keepSet(m, path, textOfBytes(r.Val));
+      server.machine.cluster.publish(nodeId(attributes.id), attributes.name, attributes.clientUrls);
+      if (server.machine.cluster.get(nodeId(attributes.id)) !== undefined) keepSet(server, path, textOfBytes(r.Val));
       return { what: 'publish', key: undefined, result: undefined };
     }
   }
-  if (!versionRules(m.config).hasV2) {
-    const event = m.out.log('disallowed-v2-entry', { method: r.Method });
-    m.halt = { type: 'start', message: 'detected disallowed v2 WAL for stage --v2-deprecation=write-only', event };
+  if (!versionRules(server.config).hasV2) {
+    const event = server.out.log('disallowed-v2-entry', { method: r.Method });
+    server.halt = { type: 'start', message: 'detected disallowed v2 WAL for stage --v2-deprecation=write-only', event };
     return { what: 'v2', key: undefined, result: undefined };
   }
-  const result = changeStore(m, r, path);
+  const result = changeStore(server, r, path);
   if (result === undefined) return { what: 'v2', key: undefined, result: undefined };
   const key: Bytes | undefined = r.Path.length > 2 ? r.Path.subarray(2) : undefined;
   return { what: `v2 ${r.Method.toLowerCase()}`, key, result };
@@ -58,9 +58,9 @@ export function applyV2(m: Parts, r: Request): V2Applied {
 const isPlainSet = (r: Request): boolean => r.PrevExist === undefined && r.PrevIndex === 0n && r.PrevValue.length === 0;
 
 /** @returns undefined for a request that answers nothing */
-function changeStore(m: Parts, r: Request, path: string): V2Result | undefined {
-  const { v2 } = m.machine;
-  const now = wallNanos(m);
+function changeStore(server: ServerState, r: Request, path: string): V2Result | undefined {
+  const { v2 } = server.machine;
+  const now = wallNanos(server);
   const value = textOfBytes(r.Val);
   const lifetime: Lifetime = { expiration: r.Expiration, refresh: r.Refresh ?? false };
   const expected = { prevValue: textOfBytes(r.PrevValue), prevIndex: r.PrevIndex };
@@ -71,7 +71,7 @@ function changeStore(m: Parts, r: Request, path: string): V2Result | undefined {
     case 'PUT':
       if (r.PrevExist === false) return v2.create(path, false, { dir: r.Dir, value, lifetime }, now);
       if (compares) return v2.compareAndSwap(path, expected, { value, lifetime }, now);
-      if (r.PrevExist === true) return v2.update(path, value, lifetime, now, versionRules(m.config).updatesDirectories);
+      if (r.PrevExist === true) return v2.update(path, value, lifetime, now, versionRules(server.config).updatesDirectories);
       return v2.set(path, { dir: r.Dir, value, lifetime }, now);
     case 'DELETE':
       return compares ? v2.compareAndDelete(path, expected, now) : v2.delete(path, { dir: r.Dir, recursive: r.Recursive }, now);
@@ -86,15 +86,15 @@ function changeStore(m: Parts, r: Request, path: string): V2Result | undefined {
 }
 
 /** While a key is to expire, the leader's ticker runs; its phase is the member's start. */
-export function armSync(m: Parts): void {
-  const { loop, info, out } = m;
-  if (!isLeader(m) || m.machine.v2.expiring.size === 0) loop.syncAt = simTime(0);
+export function armSync(server: ServerState): void {
+  const { loop, info, out } = server;
+  if (!isLeader(server) || server.machine.v2.expiring.size === 0) loop.syncAt = simTime(0);
   else if (loop.syncAt === 0) loop.syncAt = simTime(info.now + (Math.floor((out.now - info.now) / SYNC_MICROS) + 1) * SYNC_MICROS);
 }
 
 /** The ticker's tick: every member removes, at this entry, what has expired by the leader's clock. */
-export function onSyncTimer(m: Parts, cause: EventId): void {
-  if (m.loop.syncAt === 0 || m.out.now < m.loop.syncAt) return;
-  m.loop.syncAt = simTime(0);
-  proposeV2(m, { type: 'nobody' }, { Method: 'SYNC', path: '', Time: wallNanos(m) }, cause);
+export function onSyncTimer(server: ServerState, cause: EventId): void {
+  if (server.loop.syncAt === 0 || server.out.now < server.loop.syncAt) return;
+  server.loop.syncAt = simTime(0);
+  proposeV2(server, { type: 'nobody' }, { Method: 'SYNC', path: '', Time: wallNanos(server) }, cause);
 }

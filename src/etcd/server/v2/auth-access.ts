@@ -7,21 +7,21 @@ import { passwordHash } from '#etcd/auth/auth-store.ts';
 import { fromBase64 } from '#base/text/base64.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import type { V2Result } from '#etcd/v2store/store.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { covers, GUEST_NAME, ROOT_NAME, type V2User } from '#etcd/server/v2/auth-model.ts';
 import { getRole, getUser, isEnabled, type Asking, type StoreAsk } from '#etcd/server/v2/auth-store.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
 
 /** A read of the member's own store. */
-export const askHere = (m: Parts, { path }: Extract<StoreAsk, { type: 'get' }>): V2Result =>
-  m.machine.v2.get(path, { recursive: false, sorted: false }, wallNanos(m));
+export const askHere = (server: ServerState, { path }: Extract<StoreAsk, { type: 'get' }>): V2Result =>
+  server.machine.v2.get(path, { recursive: false, sorted: false }, wallNanos(server));
 
 /** Runs questions that need only what this member has. */
-function runHere<T>(m: Parts, asking: Asking<T>, fallback: T): T {
+function runHere<T>(server: ServerState, asking: Asking<T>, fallback: T): T {
   let step = asking.next();
   while (step.done !== true) {
     if (step.value.type !== 'get') return fallback;
-    step = asking.next(askHere(m, step.value));
+    step = asking.next(askHere(server, step.value));
   }
   return step.value;
 }
@@ -68,7 +68,7 @@ function* mayUse({ authorization, method, key, recursive }: KeyUse): Asking<bool
 }
 
 /** Whether a request may change the cluster. */
-export const mayAdminister = (m: Parts, authorization: string): boolean => runHere(m, isRoot(authorization), false);
+export const mayAdminister = (server: ServerState, authorization: string): boolean => runHere(server, isRoot(authorization), false);
 
 /** Whether a request may use a key. */
-export const mayUseKey = (m: Parts, use: KeyUse): boolean => runHere(m, mayUse(use), false);
+export const mayUseKey = (server: ServerState, use: KeyUse): boolean => runHere(server, mayUse(use), false);

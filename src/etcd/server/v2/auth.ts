@@ -9,9 +9,9 @@ import { type EventId } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { cleanKey } from '#etcd/v2store/key-path.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import { headerOf, isRefused, type Ask } from '#etcd/server/answers/http-request.ts';
+import { headerOf, isRefused, type ParsedHttpRequest } from '#etcd/server/answers/http-request.ts';
 import { sendWhole } from '#etcd/server/answers/http-head.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { clusterHeader, JSON_TYPE, sendKeyError, sendMessage, traceAnswer, traceRequest } from '#etcd/server/answers/v2.ts';
 import { askHere, isRoot } from '#etcd/server/v2/auth-access.ts';
 import { isEmpty, parseRole, parseUser, roleJson, userJson } from '#etcd/server/v2/auth-model.ts';
@@ -49,17 +49,17 @@ function routeOf(path: string): Route | undefined {
 }
 
 /** Serves a request on users, roles and whether they count. @returns false if the path is another */
-export function serveAuth(m: Parts, ask: Ask): boolean {
+export function serveAuth(server: ServerState, ask: ParsedHttpRequest): boolean {
   const route = routeOf(ask.path);
   if (route === undefined) return false;
   const { item } = ask;
-  if (route.type === 'invalid') sendMessage(m, item.id, 400, 'Invalid path', ask.event, []);
-  else if (!isRefused(m, ask, ...(route.type === 'list' ? ['GET'] : ['GET', 'PUT', 'DELETE']))) {
-    const event = traceRequest(m, ask, '/v2/auth', '');
+  if (route.type === 'invalid') sendMessage(server, item.id, 400, 'Invalid path', ask.event, []);
+  else if (!isRefused(server, ask, ...(route.type === 'list' ? ['GET'] : ['GET', 'PUT', 'DELETE']))) {
+    const event = traceRequest(server, ask, '/v2/auth', '');
     const request = { method: item.method, path: ask.path, authorization: headerOf(item, 'authorization'), body: item.body };
     const call: OpenCall = { id: item.id, method: '/v2/auth', token: '', event, http: { kind: 'v2', started: false } };
-    m.calls.open(call);
-    continueAuth(m, call, { type: 'auth', request, ensured: m.v2.hasAuthDirectories, results: [] }, event);
+    server.calls.open(call);
+    continueAuth(server, call, { type: 'auth', request, ensured: server.v2.hasAuthDirectories, results: [] }, event);
   }
   return true;
 }
@@ -67,57 +67,57 @@ export function serveAuth(m: Parts, ask: Ask): boolean {
 type AuthCall = Extract<V2Call, { type: 'auth' }>;
 
 /** Goes on as far as the answers lead. */
-export function continueAuth(m: Parts, call: OpenCall, state: AuthCall, cause: EventId): void {
+export function continueAuth(server: ServerState, call: OpenCall, state: AuthCall, cause: EventId): void {
   const run = handle(state.request, state.ensured);
   const results = [...state.results];
   let step = run.next();
   for (let i = 0; step.done !== true; i++) {
     const known = results[i];
     if (known === undefined && step.value.type !== 'get') {
-      propose(m, call, step.value, cause);
-      m.v2.set(call.id, { ...state, results });
+      propose(server, call, step.value, cause);
+      server.v2.set(call.id, { ...state, results });
       return;
     }
     if (known === undefined && step.value.type === 'get' && step.value.quorum) {
-      proposeV2(m, { type: 'call', call: call.id }, { Method: 'QGET', path: step.value.path }, cause);
-      m.v2.set(call.id, { ...state, results });
+      proposeV2(server, { type: 'call', call: call.id }, { Method: 'QGET', path: step.value.path }, cause);
+      server.v2.set(call.id, { ...state, results });
       return;
     }
-    const result = known ?? (step.value.type === 'get' ? askHere(m, step.value) : undefined);
+    const result = known ?? (step.value.type === 'get' ? askHere(server, step.value) : undefined);
     if (result === undefined) return;
     results[i] = result;
     // The last of etcd's directories is made, or was there: it will not look again.
-    if (step.value.type === 'put' && !step.value.prevExist && step.value.path.endsWith('/enabled')) m.v2.hasAuthDirectories = true;
+    if (step.value.type === 'put' && !step.value.prevExist && step.value.path.endsWith('/enabled')) server.v2.hasAuthDirectories = true;
     step = run.next(result);
   }
-  m.v2.take(call.id);
-  m.calls.close(call.id);
-  send(m, call, step.value, cause);
+  server.v2.take(call.id);
+  server.calls.close(call.id);
+  send(server, call, step.value, cause);
 }
 
-function propose(m: Parts, call: OpenCall, ask: Exclude<store.StoreAsk, { type: 'get' }>, cause: EventId): void {
+function propose(server: ServerState, call: OpenCall, ask: Exclude<store.StoreAsk, { type: 'get' }>, cause: EventId): void {
   const { path } = ask;
   const fields = ask.type === 'put' ? { Method: 'PUT', value: ask.value, Dir: ask.dir, PrevExist: ask.prevExist } : { Method: 'DELETE' };
-  proposeV2(m, { type: 'call', call: call.id }, { ...fields, path }, cause);
+  proposeV2(server, { type: 'call', call: call.id }, { ...fields, path }, cause);
 }
 
-function send(m: Parts, { id }: OpenCall, reply: Reply, cause: EventId): void {
+function send(server: ServerState, { id }: OpenCall, reply: Reply, cause: EventId): void {
   switch (reply.type) {
     case 'json':
       return sendWhole(
-        m,
+        server,
         id,
-        { status: reply.status, headers: [JSON_TYPE, clusterHeader(m)] },
+        { status: reply.status, headers: [JSON_TYPE, clusterHeader(server)] },
         reply.body,
-        traceAnswer(m, id, '', 0, cause),
+        traceAnswer(server, id, '', 0, cause),
       );
     case 'message':
-      return sendMessage(m, id, reply.status, reply.message, cause);
+      return sendMessage(server, id, reply.status, reply.message, cause);
     case 'no-auth':
-      return sendMessage(m, id, 401, 'Insufficient credentials', cause, []);
+      return sendMessage(server, id, 401, 'Insufficient credentials', cause, []);
     case 'refused':
-      if ('error' in reply.refusal) return sendKeyError(m, id, reply.refusal.error, false, cause);
-      return sendMessage(m, id, reply.refusal.status, reply.refusal.message, cause);
+      if ('error' in reply.refusal) return sendKeyError(server, id, reply.refusal.error, false, cause);
+      return sendMessage(server, id, reply.refusal.status, reply.refusal.message, cause);
   }
 }
 

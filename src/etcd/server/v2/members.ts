@@ -11,49 +11,50 @@ import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { parseUrls } from '#base/text/member-urls.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { CLUSTER_HANDLERS } from '#etcd/server/cluster/member-changes.ts';
-import { framingOf, headerOf, isRefused, type Ask } from '#etcd/server/answers/http-request.ts';
+import { framingOf, headerOf, isRefused, type ParsedHttpRequest } from '#etcd/server/answers/http-request.ts';
 import { sendPlainError, sendWhole } from '#etcd/server/answers/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
-import { coreOf, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
 import { clusterHeader, JSON_TYPE, sendMessage, traceRequest } from '#etcd/server/answers/v2.ts';
 import { mayAdminister } from '#etcd/server/v2/auth-access.ts';
 import { memberJson } from '#etcd/server/answers/v2-members.ts';
 
-export function serveMembers(m: Parts, ask: Ask): void {
-  if (isRefused(m, ask, 'GET', 'POST', 'DELETE', 'PUT')) return;
+export function serveMembers(server: ServerState, ask: ParsedHttpRequest): void {
+  if (isRefused(server, ask, 'GET', 'POST', 'DELETE', 'PUT')) return;
   const { item } = ask;
-  if (item.method !== 'GET' && !mayAdminister(m, headerOf(item, 'authorization'))) {
-    sendMessage(m, item.id, 401, 'Insufficient credentials', ask.event, []);
+  if (item.method !== 'GET' && !mayAdminister(server, headerOf(item, 'authorization'))) {
+    sendMessage(server, item.id, 401, 'Insufficient credentials', ask.event, []);
     return;
   }
   const rest = ask.path.slice('/v2/members'.length).replace(/^\//, '');
-  if (item.method === 'GET') read(m, ask, rest);
-  else if (item.method === 'POST') add(m, ask);
-  else change(m, ask, rest);
+  if (item.method === 'GET') read(server, ask, rest);
+  else if (item.method === 'POST') add(server, ask);
+  else change(server, ask, rest);
 }
 
-function read(m: Parts, ask: Ask, rest: string): void {
-  const members = m.machine.cluster.list().map(toMemberMessage);
-  const ok = (body: string): void => sendWhole(m, ask.item.id, framingOf(ask, 200, [JSON_TYPE, clusterHeader(m)]), `${body}\n`, ask.event);
+function read(server: ServerState, ask: ParsedHttpRequest, rest: string): void {
+  const members = server.machine.cluster.list().map(toMemberMessage);
+  const ok = (body: string): void =>
+    sendWhole(server, ask.item.id, framingOf(ask, 200, [JSON_TYPE, clusterHeader(server)]), `${body}\n`, ask.event);
   if (rest === '') ok(`{"members":[${members.map(memberJson).join(',')}]}`);
   else if (rest === 'leader') {
-    const { lead } = coreOf(m);
+    const { lead } = coreOf(server);
     const leader = members.find(({ ID }) => ID === lead);
-    if (lead === NO_NODE || leader === undefined) sendMessage(m, ask.item.id, 503, 'During election', ask.event);
+    if (lead === NO_NODE || leader === undefined) sendMessage(server, ask.item.id, 503, 'During election', ask.event);
     else ok(memberJson(leader));
-  } else sendMessage(m, ask.item.id, 404, 'Not found', ask.event);
+  } else sendMessage(server, ask.item.id, 404, 'Not found', ask.event);
 }
 
 /** The peer URLs of a request's body; undefined after a refusal. */
-function urlsOf(m: Parts, { item, event }: Ask): readonly string[] | undefined {
+function urlsOf(server: ServerState, { item, event }: ParsedHttpRequest): readonly string[] | undefined {
   const type = headerOf(item, 'content-type').split(';')[0]?.trim() ?? '';
   if (type !== 'application/json') {
-    sendMessage(m, item.id, 415, `Bad Content-Type ${type}, accept application/json`, event);
+    sendMessage(server, item.id, 415, `Bad Content-Type ${type}, accept application/json`, event);
     return undefined;
   }
   const read = readUrls(item.body);
-  if (!read.ok) sendMessage(m, item.id, 400, read.message, event);
+  if (!read.ok) sendMessage(server, item.id, 400, read.message, event);
   return read.ok ? read.urls : undefined;
 }
 
@@ -85,39 +86,39 @@ const PATHS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Goes on as the v3 API's call does; its answer comes back to this file. */
-function callCluster(m: Parts, ask: Ask, memberId: bigint, body: Bytes): void {
+function callCluster(server: ServerState, ask: ParsedHttpRequest, memberId: bigint, body: Bytes): void {
   const { item } = ask;
   const method = PATHS.get(item.method) ?? '';
-  const event = traceRequest(m, ask, '/v2/members', memberId === 0n ? '' : formatId(memberId));
+  const event = traceRequest(server, ask, '/v2/members', memberId === 0n ? '' : formatId(memberId));
   const call: OpenCall = { id: item.id, method, token: '', event, http: { kind: 'v2', started: false } };
-  m.calls.open(call);
-  m.v2.set(item.id, { type: 'members', method: item.method, memberId });
-  CLUSTER_HANDLERS.find(([path]) => path === method)?.[1](m, call, body);
+  server.calls.open(call);
+  server.v2.set(item.id, { type: 'members', method: item.method, memberId });
+  CLUSTER_HANDLERS.find(([path]) => path === method)?.[1](server, call, body);
 }
 
-function add(m: Parts, ask: Ask): void {
-  const peerURLs = urlsOf(m, ask);
-  if (peerURLs !== undefined) callCluster(m, ask, 0n, rpc.MemberAddRequest.encode(rpc.MemberAddRequest.create({ peerURLs })).finish());
+function add(server: ServerState, ask: ParsedHttpRequest): void {
+  const peerURLs = urlsOf(server, ask);
+  if (peerURLs !== undefined) callCluster(server, ask, 0n, rpc.MemberAddRequest.encode(rpc.MemberAddRequest.create({ peerURLs })).finish());
 }
 
 /** DELETE and PUT of a member that the path names. */
-function change(m: Parts, ask: Ask, name: string): void {
+function change(server: ServerState, ask: ParsedHttpRequest, name: string): void {
   const { item, event } = ask;
   if (name === '') {
-    sendPlainError(m, item.id, framingOf(ask, 405, [clusterHeader(m)]), 'Method Not Allowed', event);
+    sendPlainError(server, item.id, framingOf(ask, 405, [clusterHeader(server)]), 'Method Not Allowed', event);
     return;
   }
   const digits = name.replace(/^0+(?=.)/, '');
   if (!/^[0-9a-fA-F]{1,16}$/.test(digits)) {
-    sendMessage(m, item.id, 404, `No such member: ${name}`, event);
+    sendMessage(server, item.id, 404, `No such member: ${name}`, event);
     return;
   }
   const ID = BigInt(`0x${digits}`);
   if (item.method === 'DELETE') {
-    callCluster(m, ask, ID, rpc.MemberRemoveRequest.encode(rpc.MemberRemoveRequest.create({ ID })).finish());
+    callCluster(server, ask, ID, rpc.MemberRemoveRequest.encode(rpc.MemberRemoveRequest.create({ ID })).finish());
     return;
   }
-  const peerURLs = urlsOf(m, ask);
+  const peerURLs = urlsOf(server, ask);
   if (peerURLs !== undefined)
-    callCluster(m, ask, ID, rpc.MemberUpdateRequest.encode(rpc.MemberUpdateRequest.create({ ID, peerURLs })).finish());
+    callCluster(server, ask, ID, rpc.MemberUpdateRequest.encode(rpc.MemberUpdateRequest.create({ ID, peerURLs })).finish());
 }

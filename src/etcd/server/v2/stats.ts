@@ -3,14 +3,14 @@
 import { goJsonString } from '#etcd/api/json/encode.ts';
 import { NO_NODE } from '#base/brand.ts';
 import { rfc3339 } from '#etcd/v2store/event.ts';
-import { framingOf, isRefused, type Ask } from '#etcd/server/answers/http-request.ts';
+import { framingOf, isRefused, type ParsedHttpRequest } from '#etcd/server/answers/http-request.ts';
 import { sendWhole } from '#etcd/server/answers/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { coreOf, isLeader, type Parts } from '#etcd/server/state/parts.ts';
+import { coreOf, isLeader, type ServerState } from '#etcd/server/state/parts.ts';
 import { nanosOfMicros, wallMicrosOf, type Moment } from '#etcd/server/contract/time-of-day.ts';
 import { JSON_TYPE, sendMessage } from '#etcd/server/answers/v2.ts';
 
-const stamp = (m: Parts, moment: Moment): string => rfc3339(nanosOfMicros(wallMicrosOf(m.config, moment)));
+const stamp = (server: ServerState, moment: Moment): string => rfc3339(nanosOfMicros(wallMicrosOf(server.config, moment)));
 
 /** A duration as Go prints it, of whole µs. */
 function goDuration(micros: number): string {
@@ -36,28 +36,28 @@ function goFloat(value: number): string {
   return size >= 1e17 ? BigInt(value).toString() : `${value}`;
 }
 
-function selfJson(m: Parts): string {
-  const { v2Stats: stats, out, config } = m;
-  const core = coreOf(m);
+function selfJson(server: ServerState): string {
+  const { v2Stats: stats, out, config } = server;
+  const core = coreOf(server);
   const rates = (name: string, { packages, bandwidth }: ReturnType<typeof stats.sent.rates>): string =>
     `${packages === 0 ? '' : `,"${name}PkgRate":${goFloat(packages)}`}${bandwidth === 0 ? '' : `,"${name}BandwidthRate":${goFloat(bandwidth)}`}`;
-  const leads = isLeader(m);
+  const leads = isLeader(server);
   const leader = core.lead === NO_NODE ? '' : formatId(core.lead);
-  const since = core.lead === NO_NODE ? '0001-01-01T00:00:00Z' : stamp(m, stats.leaderSince);
+  const since = core.lead === NO_NODE ? '0001-01-01T00:00:00Z' : stamp(server, stats.leaderSince);
   const info = `{"leader":"${leader}","uptime":"${goDuration(out.now - stats.leaderSince.at)}","startTime":"${since}"}`;
   return (
-    `{"name":${goJsonString(config.name)},"id":"${formatId(m.self)}","state":"${leads ? 'StateLeader' : 'StateFollower'}"` +
-    `,"startTime":"${stamp(m, stats.startedAt)}","leaderInfo":${info}` +
+    `{"name":${goJsonString(config.name)},"id":"${formatId(server.self)}","state":"${leads ? 'StateLeader' : 'StateFollower'}"` +
+    `,"startTime":"${stamp(server, stats.startedAt)}","leaderInfo":${info}` +
     `,"recvAppendRequestCnt":${stats.received.count}${leads ? '' : rates('recv', stats.received.rates(out.now))}` +
     `,"sendAppendRequestCnt":${stats.sent.count}${leads ? rates('send', stats.sent.rates(out.now)) : ''}}`
   );
 }
 
-function leaderJson(m: Parts): string {
-  const followers = m.machine.cluster
+function leaderJson(server: ServerState): string {
+  const followers = server.machine.cluster
     .list()
-    .filter(({ id }) => id !== m.self)
-    .map(({ id }) => [formatId(id), m.v2Stats.of(id)] as const)
+    .filter(({ id }) => id !== server.self)
+    .map(({ id }) => [formatId(id), server.v2Stats.of(id)] as const)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([id, f]) => {
       const deviation = Math.sqrt(Math.max(0, f.averageSquare - f.average * f.average));
@@ -65,16 +65,16 @@ function leaderJson(m: Parts): string {
       const latency = `{"current":${current},"average":${average},"standardDeviation":${spread},"minimum":${least},"maximum":${most}}`;
       return `"${id}":{"latency":${latency},"counts":{"fail":${f.fail},"success":${f.success}}}`;
     });
-  return `{"leader":"${formatId(m.self)}","followers":{${followers.join(',')}}}`;
+  return `{"leader":"${formatId(server.self)}","followers":{${followers.join(',')}}}`;
 }
 
 /** @param name after `/v2/stats/` */
-export function serveStats(m: Parts, ask: Ask, name: 'store' | 'self' | 'leader'): void {
-  if (isRefused(m, ask, 'GET')) return;
-  if (name === 'leader' && !isLeader(m)) {
-    sendMessage(m, ask.item.id, 403, 'not current leader', ask.event, []);
+export function serveStats(server: ServerState, ask: ParsedHttpRequest, name: 'store' | 'self' | 'leader'): void {
+  if (isRefused(server, ask, 'GET')) return;
+  if (name === 'leader' && !isLeader(server)) {
+    sendMessage(server, ask.item.id, 403, 'not current leader', ask.event, []);
     return;
   }
-  const body = name === 'store' ? m.machine.v2.statsJson() : name === 'self' ? selfJson(m) : leaderJson(m);
-  sendWhole(m, ask.item.id, framingOf(ask, 200, [JSON_TYPE]), body, ask.event);
+  const body = name === 'store' ? server.machine.v2.statsJson() : name === 'self' ? selfJson(server) : leaderJson(server);
+  sendWhole(server, ask.item.id, framingOf(ask, 200, [JSON_TYPE]), body, ask.event);
 }

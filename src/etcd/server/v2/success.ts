@@ -3,18 +3,18 @@
 import type { EventId } from '#base/brand.ts';
 import type { V2Result } from '#etcd/v2store/store.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 import { sendKeyResult } from '#etcd/server/answers/v2.ts';
 import { continueAuth } from '#etcd/server/v2/auth.ts';
 
 /** A call's request was applied. */
-export function answerV2(m: Parts, open: OpenCall, result: V2Result, cause: EventId): void {
-  const state = m.v2.get(open.id);
+export function answerV2(server: ServerState, open: OpenCall, result: V2Result, cause: EventId): void {
+  const state = server.v2.get(open.id);
   if (state?.type === 'auth') {
-    continueAuth(m, open, { ...state, results: [...state.results, result] }, cause);
+    continueAuth(server, open, { ...state, results: [...state.results, result] }, cause);
     return;
   }
-  m.v2.take(open.id);
-  m.calls.close(open.id);
-  if (state?.type === 'keys') sendKeyResult(m, open.id, result, { isHead: false, noValue: state.noValue }, cause);
+  server.v2.take(open.id);
+  server.calls.close(open.id);
+  if (state?.type === 'keys') sendKeyResult(server, open.id, result, { isHead: false, noValue: state.noValue }, cause);
 }

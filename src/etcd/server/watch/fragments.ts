@@ -7,13 +7,13 @@
 import { Event } from '#etcd/api/gen/kv.ts';
 import type { WatchResponse } from '#etcd/api/gen/rpc.ts';
 import { WatchService } from '#etcd/api/rpc.ts';
-import type { Parts } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/parts.ts';
 
 /** What etcd allows above the request limit in one message. */
 const GRPC_OVERHEAD_BYTES = 512 * 1024;
 
 /** A response's size above which it is cut. */
-export const fragmentLimit = ({ config }: Pick<Parts, 'config'>): number => config.maxRequestBytes + GRPC_OVERHEAD_BYTES;
+export const fragmentLimit = ({ config }: Pick<ServerState, 'config'>): number => config.maxRequestBytes + GRPC_OVERHEAD_BYTES;
 
 type Response = Partial<WatchResponse> & { readonly events: readonly Event[] };
 

@@ -3,7 +3,7 @@
 import { parseMicros } from '#terminal/text/duration.ts';
 import { FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
-import { PROFILE_CHOICE, profileOf, type Profile } from '#base/profile.ts';
+import { PROFILE_CHOICE, profileOf, type EtcdVersion } from '#base/profile.ts';
 
 /** A search that can find nothing is not begun. */
 const NO_WHOLE_CLUSTER =
@@ -22,7 +22,7 @@ export interface ChaosArguments {
   /** Undefined: the default one, or the recipe's. */
   readonly mix: string | undefined;
   /** Undefined: they alternate. */
-  readonly profile: Profile | undefined;
+  readonly profile: EtcdVersion | undefined;
   /** Threads; undefined: one for each core. */
   readonly jobs: number | undefined;
   /** Shorten what is found to a scenario. */

@@ -67,7 +67,7 @@ describe('the exit code of a headless cluster', () => {
       { text: readFileSync(saved, 'utf8'), programs: PROGRAMS, print: () => undefined, output: () => undefined },
       createEtcdHost(),
     );
-    expect([again.failure, again.world.traceHash().hash, again.world.core.slots[0]?.status?.revision]).toEqual([undefined, trace, 2]);
+    expect([again.failure, again.sim.traceHash().hash, again.sim.core.slots[0]?.status?.revision]).toEqual([undefined, trace, 2]);
   });
 
   it('is that of an npm script, which Windows starts through a .cmd shim', async () => {

@@ -8,10 +8,10 @@ import type { HeadlessArguments } from '#node/server/arguments.ts';
 import type { HeadlessEnd } from '#node/server/headless.ts';
 import { COMMANDS_MAX } from '#sim/run/spec.ts';
 import { whyUnreadable } from '#sim/run/scenario-limits.ts';
-import { INSTANTS_MAX } from '#sim/scenario/load.ts';
+import { STEPS_MAX } from '#sim/scenario/load.ts';
 import type { ScenarioProgress } from '#sim/scenario/progress.ts';
 import { runScript } from '#sim/world/script.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 
 function isExpectation(line: string): boolean {
   const parsed = parseScenarioLine(line);
@@ -33,8 +33,8 @@ function reportUnfinished(file: string, text: string, { line, nextLine, isWaitin
 }
 
 /** Writes the run as a scenario file, unless it could not be replayed. Returns whether it was written. */
-function saveRun(file: string, world: World): boolean {
-  const script = world.isRecorded ? runScript(world) : undefined;
+function saveRun(file: string, sim: Simulator): boolean {
+  const script = sim.isRecorded ? runScript(sim) : undefined;
   const problem =
     script === undefined
       ? `the run was too long to be recorded (the limits are ${COMMANDS_MAX} commands and ${FILE_BYTES_MAX / 1024 / 1024} MiB)`
@@ -48,15 +48,15 @@ function saveRun(file: string, world: World): boolean {
 export function reportRun(
   { file, save }: HeadlessArguments,
   text: string,
-  { failure, unfinished, violations, world, instants }: HeadlessEnd,
+  { failure, unfinished, violations, sim, instants }: HeadlessEnd,
   print: (text: string) => void,
 ): boolean {
   if (failure !== undefined) console.error(`${file}:${failure.line}: ${failure.text}\n  ${failure.message.replaceAll('\n', '\n  ')}`);
   const isComplete = file === undefined || unfinished === undefined || reportUnfinished(file, text, unfinished);
   for (const name of violations) console.error(`violated: ${name}`);
-  if (world !== undefined) print(`trace sha256 ${world.traceHash().hash}\n`);
-  const isSaved = save === undefined || (world !== undefined && saveRun(save, world));
-  if (save !== undefined && isSaved && instants > INSTANTS_MAX)
+  if (sim !== undefined) print(`trace sha256 ${sim.traceHash().hash}\n`);
+  const isSaved = save === undefined || (sim !== undefined && saveRun(save, sim));
+  if (save !== undefined && isSaved && instants > STEPS_MAX)
     console.error(`Warning: ${save} is too long for the page and for "play load". Replay it with --headless or "npm run scenario".`);
   return failure === undefined && violations.length === 0 && isComplete && isSaved;
 }

@@ -6,7 +6,7 @@
 import type { Lab } from '#node/conformance/etcd/lab.ts';
 import type { Backend } from '#node/server/connection.ts';
 import { MemberPorts } from '#node/server/ports/member-ports.ts';
-import { OutsideClients } from '#sim/outside/clients.ts';
+import { ExternalClients } from '#sim/outside/clients.ts';
 import { placesOf } from '#sim/outside/places.ts';
 
 /** Virtual time that follows each input: enough for a write to be committed and answered. */
@@ -18,7 +18,7 @@ const HURRY = 50;
 /** Mutable; open until {@link LabPorts.close}. */
 export class LabPorts {
   readonly #lab: Lab;
-  readonly #clients = new OutsideClients();
+  readonly #clients = new ExternalClients();
   readonly #ports: MemberPorts;
   #failure: Error | undefined;
   #serving: NodeJS.Immediate | undefined;
@@ -29,13 +29,13 @@ export class LabPorts {
 
   constructor(lab: Lab) {
     this.#lab = lab;
-    lab.world.hear(this.#clients.listener);
+    lab.sim.hear(this.#clients.listener);
     this.#ports = new MemberPorts(this.#backend(), (_port, error) => (this.#failure = error));
   }
 
   /** Opens the ports of the running members and closes the others. @throws Error if one is taken */
   async update(): Promise<void> {
-    this.#ports.update(placesOf(this.#lab.world));
+    this.#ports.update(placesOf(this.#lab.sim));
     await this.#ports.opened();
     if (this.#failure !== undefined) throw this.#failure;
   }
@@ -50,7 +50,7 @@ export class LabPorts {
    * @param mayHurry no client looks at the wall clock, so that time may run ahead of it
    */
   async during<T>(command: Promise<T>, mayHurry = false): Promise<T> {
-    const openCalls = () => [...this.#lab.world.core.clients.values()].flatMap(({ calls }) => [...calls.values()]);
+    const openCalls = () => [...this.#lab.sim.core.clients.values()].flatMap(({ calls }) => [...calls.values()]);
     const earlier = new Set(openCalls());
     const timer = setInterval(() => {
       for (let ticks = mayHurry ? HURRY : 1; ticks > 0 && openCalls().some((call) => !earlier.has(call)); ticks--)
@@ -80,13 +80,13 @@ export class LabPorts {
           isSilent: () => false,
         };
       },
-      requestBytesMax: () => this.#lab.world.options.maxRequestBytes,
+      requestBytesMax: () => this.#lab.sim.options.maxRequestBytes,
     };
   }
 
   #serve(): void {
     this.#serving = undefined;
-    this.#clients.submit(this.#lab.world);
+    this.#clients.submit(this.#lab.sim);
     this.#lab.pass(SERVE_MICROS);
   }
 }

@@ -5,7 +5,7 @@
 
 import { lex } from '#terminal/text/lexer.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { profileOfVersion } from '#base/profile.ts';
 import { MICROS_PER_SECOND, simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
@@ -13,10 +13,10 @@ import { performWork } from '#sim/state/node-host.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
 import { isRunning } from '#sim/state/world-core.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 /** What a process said and how it ended. */
-export interface Outcome {
+export interface ProcessOutput {
   readonly stdout: string;
   readonly stderr: string;
   /** As transcripts write it: `1`, `signal INT`, `timeout`. */
@@ -91,12 +91,12 @@ export function labOptions({ cluster, version, gateway, args }: RecordedCluster)
 /** Mutable; one for each recorded file. */
 export class Lab {
   readonly #host = createEtcdHost();
-  readonly #world: World;
+  readonly #sim: Simulator;
   readonly #streams = new Map<string, Streams>();
   #processes = 0;
 
   constructor(options: RunOptions) {
-    this.#world = World.begin({
+    this.#sim = Simulator.begin({
       spec: newRunSpec(1, options),
       programs: PROGRAMS,
       listener: {
@@ -109,8 +109,8 @@ export class Lab {
     this.#instant();
   }
 
-  get world(): World {
-    return this.#world;
+  get sim(): Simulator {
+    return this.#sim;
   }
 
   /** Ends all members. */
@@ -119,17 +119,17 @@ export class Lab {
   }
 
   #instant(): void {
-    const { work } = this.#world.collect();
-    this.#world.complete(work.map((one) => performWork(this.#host, one)));
+    const { work } = this.#sim.collect();
+    this.#sim.complete(work.map((one) => performWork(this.#host, one)));
   }
 
   /** Plays until the condition holds. @returns false if it did not within `micros` */
   #until(condition: () => boolean, micros: number): boolean {
-    const end = this.#world.now + micros;
+    const end = this.#sim.now + micros;
     while (!condition()) {
-      const next = this.#world.nextInstantAt();
+      const next = this.#sim.nextStepAt();
       if (next === undefined || next > end) {
-        this.#world.advanceTo(simTime(end));
+        this.#sim.advanceTo(simTime(end));
         return condition();
       }
       this.#instant();
@@ -143,8 +143,8 @@ export class Lab {
   }
 
   /** @throws Error with the world's refusal */
-  #submit(command: WorldCommand): void {
-    const result = this.#world.submit(command);
+  #submit(command: SimCommand): void {
+    const result = this.#sim.submit(command);
     if (result.type === 'error') throw new Error(result.message);
     this.#instant();
   }
@@ -158,15 +158,15 @@ export class Lab {
       this.pass(5 * MILLI);
       this.#submit({ type: 'timeout', nodes: [leader] });
     }
-    const names = this.#world.core.slots.map((slot) => slot.name);
+    const names = this.#sim.core.slots.map((slot) => slot.name);
     for (const name of names) this.#waitVersion(name);
     for (const name of names) this.#waitHealth(name);
     this.pass(300 * MILLI);
-    this.pass(MICROS_PER_SECOND - (this.#world.now % MICROS_PER_SECOND));
+    this.pass(MICROS_PER_SECOND - (this.#sim.now % MICROS_PER_SECOND));
   }
 
   #url(name: string): string {
-    return this.#world.core.slots.find((slot) => slot.name === name)?.config.clientUrls[0] ?? '';
+    return this.#sim.core.slots.find((slot) => slot.name === name)?.config.clientUrls[0] ?? '';
   }
 
   #waitVersion(name: string): void {
@@ -188,13 +188,13 @@ export class Lab {
   }
 
   /** Runs a program to its end. */
-  run(argv: readonly string[], stdin = '', env: Readonly<Record<string, string>> = {}): Outcome {
+  run(argv: readonly string[], stdin = '', env: Readonly<Record<string, string>> = {}): ProcessOutput {
     const process = this.#start(argv, stdin, env);
     return this.#end(process, COMMAND_MICROS_MAX);
   }
 
   /** Runs a recorded command. @throws Error if it is no command here */
-  command(line: string, stdin = ''): Outcome {
+  command(line: string, stdin = ''): ProcessOutput {
     const { argv, env } = this.#words(line);
     return this.run(argv, stdin, env);
   }
@@ -203,7 +203,7 @@ export class Lab {
   background(line: string, stdin: string): string {
     const { argv, env } = this.#words(line);
     const process = this.#start(argv, undefined, env);
-    if (stdin !== '' && !this.#world.core.exits.has(process)) this.#submit({ type: 'stdin', process, data: stdin, end: false });
+    if (stdin !== '' && !this.#sim.core.exits.has(process)) this.#submit({ type: 'stdin', process, data: stdin, end: false });
     return process;
   }
 
@@ -213,8 +213,8 @@ export class Lab {
   }
 
   /** Waits for the end of a process, after a signal if there is one. */
-  finish(process: string, signal: 'INT' | 'TERM' | undefined): Outcome {
-    if (signal !== undefined && !this.#world.core.exits.has(process)) this.#submit({ type: 'signal', process, signal });
+  finish(process: string, signal: 'INT' | 'TERM' | undefined): ProcessOutput {
+    if (signal !== undefined && !this.#sim.core.exits.has(process)) this.#submit({ type: 'signal', process, signal });
     return this.#end(process, COMMAND_MICROS_MAX / 2);
   }
 
@@ -239,8 +239,8 @@ export class Lab {
     return process;
   }
 
-  #end(process: string, micros: number): Outcome {
-    const { exits } = this.#world.core;
+  #end(process: string, micros: number): ProcessOutput {
+    const { exits } = this.#sim.core;
     const ended = this.#until(() => exits.has(process), micros);
     const code = exits.get(process)?.code ?? 0;
     const streams = this.#streams.get(process) ?? { stdout: [], stderr: [] };
@@ -257,7 +257,7 @@ export class Lab {
         return;
       case 'stop':
         this.#submit({ type: 'kill', nodes: names, powerLoss: false, term: true });
-        this.#until(() => this.#world.core.slots.every((slot) => !names.includes(slot.name) || !isRunning(slot)), COMMAND_MICROS_MAX);
+        this.#until(() => this.#sim.core.slots.every((slot) => !names.includes(slot.name) || !isRunning(slot)), COMMAND_MICROS_MAX);
         return;
       case 'start':
         this.#submit({ type: 'restart', nodes: names });
@@ -277,7 +277,7 @@ export class Lab {
   }
 
   #lead(name: string): void {
-    const { slots } = this.#world.core;
+    const { slots } = this.#sim.core;
     const wanted = slots.find((slot) => slot.name === name)?.status?.id;
     if (wanted === undefined) throw new Error(`no member ${name}`);
     const isDone = (): boolean => slots.every((slot) => slot.life !== 'up' || slot.status?.lead === wanted);

@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { Lab, labOptions, type Outcome } from '#node/conformance/etcd/lab.ts';
+import { Lab, labOptions, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
 import { LabPorts } from '#node/conformance/etcd/lab-ports.ts';
 import { substitute, type Bindings } from '#node/conformance/etcd/placeholders.ts';
 import { isBusy, Processes, type Invocation, type Running } from '#node/conformance/etcd/processes.ts';
@@ -130,7 +130,7 @@ class PortSession {
     return { program, args: words.slice(first + 1), env, stdin: substitute(stdin, this.#bindings) };
   }
 
-  #compare(step: Extract<Step, Expected>, { stdout, stderr, code }: Outcome, bindings = this.#bindings): readonly string[] {
+  #compare(step: Extract<Step, Expected>, { stdout, stderr, code }: ProcessOutput, bindings = this.#bindings): readonly string[] {
     const { ports, isCompact } = this.#setup;
     return differences(step, { stdout: ports.toUsual(stdout), stderr: ports.toUsual(stderr), code }, bindings, isCompact);
   }
@@ -152,7 +152,7 @@ class PortSession {
         if (running === undefined) throw new Error(`${step.name} was not started`);
         if (step.type === 'signal') {
           lab.pass(SIGNAL_MILLIS * 1000);
-          const soFar = (): Outcome => ({ ...running.printed(), code: step.code ?? '' });
+          const soFar = (): ProcessOutput => ({ ...running.printed(), code: step.code ?? '' });
           await waitFor(running, () => this.#compare(step, soFar(), new Map(this.#bindings)).length === 0);
           running.child.kill(step.signal === 'TERM' ? 'SIGTERM' : 'SIGINT');
         }

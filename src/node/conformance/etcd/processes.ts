@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 
-import { textOf, type Outcome } from '#node/conformance/etcd/lab.ts';
+import { textOf, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
 
 /** Against what hangs. */
 const COMMAND_MILLIS_MAX = 180_000;
@@ -27,8 +27,8 @@ export interface Invocation {
 
 export interface Running {
   readonly child: ChildProcess;
-  readonly printed: () => Omit<Outcome, 'code'>;
-  readonly outcome: Promise<Outcome>;
+  readonly printed: () => Omit<ProcessOutput, 'code'>;
+  readonly outcome: Promise<ProcessOutput>;
 }
 
 const quoted = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`;
@@ -64,7 +64,7 @@ export class Processes {
   #shell: ChildProcessWithoutNullStreams | undefined;
 
   /** Runs a program to its end, one at a time. A shell starts it: forking Node costs as much as the program. */
-  async run({ program, args, env, stdin }: Invocation): Promise<Outcome> {
+  async run({ program, args, env, stdin }: Invocation): Promise<ProcessOutput> {
     if (process.platform === 'win32') {
       // Windows has neither sh nor process groups.
       const { child, outcome } = this.start({ program, args, env, stdin });
@@ -99,7 +99,7 @@ export class Processes {
     child.stdin.on('error', () => undefined); // it has ended without reading
     child.stdin.write(stdin);
     const printed = () => ({ stdout: textOf(stdout), stderr: textOf(stderr) });
-    const outcome = new Promise<Outcome>((resolve, reject) => {
+    const outcome = new Promise<ProcessOutput>((resolve, reject) => {
       child.on('error', reject);
       child.on('close', (code, signal) => resolve({ ...printed(), code: signal === null ? `${code ?? 0}` : `signal ${signal.slice(3)}` }));
     });

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { canonical, withoutBlanks, withoutClientLog } from '#node/conformance/etcd/canon.ts';
-import { Lab, labOptions, type Outcome } from '#node/conformance/etcd/lab.ts';
+import { Lab, labOptions, type ProcessOutput } from '#node/conformance/etcd/lab.ts';
 import { mismatch, substitute, type Bindings } from '#node/conformance/etcd/placeholders.ts';
 import { parseTranscript, type Expected, type Flag, type Step } from '#node/conformance/etcd/transcript.ts';
 import { diffLines } from '#node/conformance/raft/diff.ts';
@@ -112,7 +112,7 @@ class Replay {
     }
   }
 
-  #compare(expected: Expected & { readonly flags: ReadonlySet<Flag> }, actual: Outcome): readonly string[] {
+  #compare(expected: Expected & { readonly flags: ReadonlySet<Flag> }, actual: ProcessOutput): readonly string[] {
     return differences(expected, actual, this.#bindings, this.#isCompact);
   }
 
@@ -129,7 +129,7 @@ class Replay {
  */
 export function differences(
   expected: Expected & { readonly flags: ReadonlySet<Flag> },
-  actual: Outcome,
+  actual: ProcessOutput,
   bindings: Bindings,
   isCompact: boolean,
 ): readonly string[] {

@@ -27,9 +27,9 @@ export interface ScriptNode {
 export type NodeOptions = Partial<Omit<RaftConfig, 'id' | 'storage' | 'prng' | 'onEvent'>>;
 
 /** What a command gives back: nothing, or the text of an error that scripts may expect. */
-export type Outcome = string | undefined;
+export type DirectiveError = string | undefined;
 /** One command of the language. What it prints goes to the environment. */
-export type Command = (env: Environment, directive: Directive) => Outcome;
+export type Command = (env: Environment, directive: Directive) => DirectiveError;
 
 export class Environment {
   readonly nodes: ScriptNode[] = [];

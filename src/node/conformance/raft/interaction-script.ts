@@ -9,7 +9,7 @@ import { raftErrorText, type StepResult } from '#etcd/raft/error.ts';
 import { storageErrorText } from '#etcd/raft/log/memory-storage.ts';
 import { MESSAGE_TYPES, type Message } from '#etcd/raft/message.ts';
 import { addNodes } from '#node/conformance/raft/add-nodes.ts';
-import { Environment, LEVELS, type Command, type Level, type Outcome } from '#node/conformance/raft/environment.ts';
+import { Environment, LEVELS, type Command, type Level, type DirectiveError } from '#node/conformance/raft/environment.ts';
 import {
   deliver,
   isOwnVoter,
@@ -34,7 +34,7 @@ import {
 const toId = (n: number): NodeId => nodeId(BigInt(n));
 const numbersOf = (directive: Directive): number[] => positionals(directive).map((word) => parseNumber(word, directive.command));
 const firstNumber = (directive: Directive): number => parseNumber(positionals(directive)[0], directive.command);
-const errorOf = (result: StepResult): Outcome => (result === undefined ? undefined : raftErrorText(result));
+const errorOf = (result: StepResult): DirectiveError => (result === undefined ? undefined : raftErrorText(result));
 
 const writeLog: Command = (env, directive) => {
   const { storage } = env.node(firstNumber(directive));
@@ -91,7 +91,7 @@ function forEachNode(header: string, run: (env: Environment, id: number) => void
 }
 
 /** Sets the level; undefined if there is no such one. */
-function setLevel(env: Environment, name: string | undefined): Outcome {
+function setLevel(env: Environment, name: string | undefined): DirectiveError {
   const level: Level | undefined = LEVELS.find((candidate) => candidate === name?.toUpperCase());
   if (level === undefined) return `log levels must be either of [${LEVELS.join(' ')}]`;
   env.level = level;

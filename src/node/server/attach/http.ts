@@ -3,12 +3,12 @@
 import { request as requestPlain } from 'node:http';
 import { request as requestSecure } from 'node:https';
 
-import type { Trouble } from '#protocol/attached.ts';
+import type { RemoteFailure } from '#protocol/attached.ts';
 import { ResponseBuffer, timedOut, type GatewayAnswer, type GatewayQuestion } from '#runtime/remote/gateway.ts';
 import type { Access } from '#node/server/attach/access.ts';
 
 /** By Node's error codes. */
-const TROUBLES: Readonly<Record<string, Trouble>> = {
+const TROUBLES: Readonly<Record<string, RemoteFailure>> = {
   ECONNREFUSED: 'refused',
   ENOTFOUND: 'unknown-host',
   EHOSTUNREACH: 'unreachable',
@@ -24,7 +24,7 @@ const NOT_TRUSTED = /CERT|SIGNATURE|ISSUER/;
 /** How far a request got: the TLS handshake, a plain or an encrypted request, or the response. */
 type Phase = 'handshake' | 'plain' | 'encrypted' | 'response';
 
-function kindOf(code: string, message: string, phase: Phase, { cert }: Access): Trouble {
+function kindOf(code: string, message: string, phase: Phase, { cert }: Access): RemoteFailure {
   if (CERTIFICATE_ALERT.test(message)) return cert === undefined ? 'wants-certificate' : 'rejects-certificate';
   const isClosed = code === 'ECONNRESET' || code === 'EPIPE';
   if (phase === 'handshake' && (isClosed || NOT_TLS.test(message))) return 'has-no-tls';

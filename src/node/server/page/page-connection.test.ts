@@ -67,8 +67,8 @@ async function tab(port: number, secret: string, clientPort: number) {
     return passing;
   });
   const socket = dial(port, secret);
-  socket.on('open', () => void page.conductor.serveOutside((text) => socket.send(text), clientPort));
-  socket.on('message', (data: Buffer) => void page.conductor.hearOutside(data.toString()));
+  socket.on('open', () => void page.controller.serveExternal((text) => socket.send(text), clientPort));
+  socket.on('message', (data: Buffer) => void page.controller.receiveExternal(data.toString()));
   return { page, socket };
 }
 
@@ -95,17 +95,17 @@ describe('a cluster in a tab', () => {
     expect(await page.isReproducible()).toBe(true);
 
     // Who asks while time stands gets the answer when it goes on.
-    await page.conductor.pause();
+    await page.controller.pause();
     const waiting = client(port).ask(KVService.Range, get);
     await until(() => page.notices.some(({ type }) => type === 'clients-wait'));
-    await page.conductor.play();
+    await page.controller.play();
     expect((await waiting).status).toBe(0);
 
     // In the past the servers are others.
     const lost = client(port + 100);
     await lost.ask(KVService.Range, get);
-    await page.conductor.seek(page.frame.now - 100_000);
-    await page.conductor.play();
+    await page.controller.seek(page.frame.now - 100_000);
+    await page.controller.play();
     await until(() => lost.session.destroyed);
 
     socket.close();

@@ -12,8 +12,8 @@ import { WebSocketServer, type WebSocket } from 'ws';
 import { hostPortsFrom } from '#base/text/host-ports.ts';
 import type { MemberAddress, MemberPlace } from '#sim/outside/places.ts';
 import { readFromTab, textToTab, type FromTab, type ToTab } from '#sim/outside/wire.ts';
-import type { OutsideListener } from '#sim/outside/clients.ts';
-import { outsideLine } from '#sim/outside/input.ts';
+import type { ExternalListener } from '#sim/outside/clients.ts';
+import { externalLine } from '#sim/outside/input.ts';
 import type { Backend } from '#node/server/connection.ts';
 import { refusalOf } from '#node/server/page/access.ts';
 import { withHostAddresses } from '#node/server/ports/host-addresses.ts';
@@ -39,7 +39,7 @@ export class PageConnection {
   readonly #server = new WebSocketServer({ noServer: true, maxPayload: MESSAGE_BYTES_MAX });
   readonly #ports: MemberPorts;
   readonly #events: PageConnectionEvents;
-  readonly #listeners = new Map<number, OutsideListener>();
+  readonly #listeners = new Map<number, ExternalListener>();
   readonly #allowed: readonly number[];
   #addresses: readonly MemberAddress[] = [];
   #tab: WebSocket | undefined;
@@ -148,7 +148,7 @@ export class PageConnection {
         this.#listeners.set(connection, listener);
         this.#send({ do: 'connect', connection, ...about });
         return {
-          send: (input) => this.#send({ do: 'say', connection, line: outsideLine(input) }),
+          send: (input) => this.#send({ do: 'say', connection, line: externalLine(input) }),
           close: () => {
             if (this.#listeners.delete(connection)) this.#send({ do: 'close', connection });
           },

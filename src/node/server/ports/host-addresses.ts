@@ -10,7 +10,7 @@ import { methodByPath } from '#etcd/api/rpc.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import { fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
-import type { OutsideInput } from '#sim/outside/input.ts';
+import type { ExternalInput } from '#sim/outside/input.ts';
 import type { MemberAddress } from '#sim/outside/places.ts';
 import type { Backend } from '#node/server/connection.ts';
 
@@ -54,7 +54,7 @@ const rewriteJson: Rewrite = (body, map) =>
 const rewriteMachines: Rewrite = (body, map) => utf8(map(fromUtf8(body).split(', ')).toSorted().join(', '));
 
 /** Returns how to rewrite the response, or undefined if it has no client URLs. Keys and values are never touched. */
-function rewriteFor(input: OutsideInput): Rewrite | undefined {
+function rewriteFor(input: ExternalInput): Rewrite | undefined {
   if (input.do === 'call') return grpcRewrite(input.method);
   if (input.do !== 'http') return undefined;
   const target = unescape(input.target);
@@ -66,7 +66,7 @@ function withLength(head: HttpHead, length: number): HttpHead {
 }
 
 /** A member uses the port of the `Host` header to tell its client, peer and metrics listeners apart. */
-function withHostHeader(input: OutsideInput, from: number, to: number): OutsideInput {
+function withHostHeader(input: ExternalInput, from: number, to: number): ExternalInput {
   if (input.do !== 'http') return input;
   const headers = input.headers.map(
     ([name, value]) => [name, name.toLowerCase() === 'host' && portOf(value) === from ? value.replace(PORT, `:${to}`) : value] as const,

@@ -2,7 +2,7 @@
 
 import { problemText } from '#base/files/problem.ts';
 import { readText } from '#base/files/text.ts';
-import { judgeHistory } from '#analysis/jepsen/judge.ts';
+import { checkHistoryFile } from '#analysis/jepsen/judge.ts';
 import { shownHistory } from '#analysis/jepsen/shown-history.ts';
 import { typedValue } from '#analysis/jepsen/value.ts';
 import type { HistoryAnswer, HistoryOptions } from '#protocol/why/client-history.ts';
@@ -15,7 +15,7 @@ function answer({ file, model, initial }: HistoryQuestion): HistoryAnswer {
   const text = readText(file);
   return text.type === 'error'
     ? { type: 'error', line: 0, message: problemText(text.problem) }
-    : shownHistory(judgeHistory(text.text, { model, initial: initial === undefined ? undefined : [typedValue(initial)] }));
+    : shownHistory(checkHistoryFile(text.text, { model, initial: initial === undefined ? undefined : [typedValue(initial)] }));
 }
 
 onmessage = ({ data }: MessageEvent<HistoryQuestion>) => postMessage(answer(data));

@@ -1,9 +1,9 @@
 /** The page's side: judges a drawn state in a worker of its own, which can be ended at any time. */
 
-import type { Drawing } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/drawing.ts';
 import type { Answer } from '#analysis/reachability/judge.ts';
 
-export function judgeDrawing(drawing: Drawing): { readonly answer: Promise<Answer>; readonly end: () => void } {
+export function judgeDrawing(drawing: StateSketch): { readonly answer: Promise<Answer>; readonly end: () => void } {
   const worker = new Worker(new URL('./possible-worker.ts', import.meta.url), { type: 'module' });
   const answer = new Promise<Answer>((resolve, reject) => {
     worker.onmessage = ({ data }: MessageEvent<Answer>) => {

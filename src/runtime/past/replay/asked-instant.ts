@@ -4,12 +4,12 @@
  */
 
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import type { Past } from '#runtime/past/past.ts';
+import type { CheckpointCache } from '#runtime/past/past.ts';
 import { replayTo, type Replay } from '#runtime/past/replay/replica.ts';
 
 /** Mutable; for one run. */
 export class AskedInstant {
-  #last: { readonly past: Past; readonly run: LiveRun } | undefined;
+  #last: { readonly past: CheckpointCache; readonly run: LiveRun } | undefined;
 
   /** @param at virtual µs, not before the floor of the past */
   async at(at: number, replay: Replay): Promise<LiveRun | undefined> {

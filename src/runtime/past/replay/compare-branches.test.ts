@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { ChunkPool } from '#runtime/past/chunk-pool.ts';
 import { compareBranches, type ComparedBranch } from '#runtime/past/replay/compare-branches.ts';
-import { Past } from '#runtime/past/past.ts';
+import { CheckpointCache } from '#runtime/past/past.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -29,7 +29,7 @@ const branch = (id: number, commands: readonly TimedCommand[], head = 8 * SECOND
   id,
   commands,
   head,
-  past: Past.begin(new ChunkPool()),
+  past: CheckpointCache.begin(new ChunkPool()),
 });
 const compare = (a: ComparedBranch, b: ComparedBranch) =>
   compareBranches(environment, newRunSpec(3, defaultRunOptions()), [a, b], () => false);

@@ -5,12 +5,12 @@
  */
 
 import { HeadlessRun } from '#runtime/past/replay/headless-run.ts';
-import type { Past } from '#runtime/past/past.ts';
+import type { CheckpointCache } from '#runtime/past/past.ts';
 import type { ReplayEnvironment } from '#runtime/past/replay/replica.ts';
 import { traceLine } from '#runtime/past/replay/trace-text.ts';
 import type { KeysAnswer, LogAnswer } from '#etcd/server/contract/inspection.ts';
 import { equalBytes, fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
-import { encodePlain, type Plain } from '#base/plain.ts';
+import { encodePlain, type Serializable } from '#base/plain.ts';
 import { isRunning } from '#sim/state/world-core.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { forEachRecord } from '#etcd/trace/event.ts';
@@ -28,7 +28,7 @@ export interface ComparedBranch {
   readonly commands: readonly TimedCommand[];
   /** Virtual µs. */
   readonly head: number;
-  readonly past: Past;
+  readonly past: CheckpointCache;
 }
 
 /** Keys of a member that are looked at. */
@@ -55,7 +55,8 @@ export async function compareBranches(
 
 /** Virtual µs of the first command that only one of them has, or that they have at another time. */
 function partingOf(a: readonly TimedCommand[], b: readonly TimedCommand[]): number {
-  const isSame = (i: number): boolean => equalBytes(encodePlain(a[i] as unknown as Plain), encodePlain(b[i] as unknown as Plain)); // commands are plain data
+  const isSame = (i: number): boolean =>
+    equalBytes(encodePlain(a[i] as unknown as Serializable), encodePlain(b[i] as unknown as Serializable)); // commands are plain data
   let i = 0;
   while (i < a.length && i < b.length && isSame(i)) i++;
   return Math.min(a[i]?.at ?? Infinity, b[i]?.at ?? Infinity);
@@ -85,7 +86,7 @@ class Side {
       this.#next = 0;
       const at = this.run.nextAt;
       if (at === undefined || at > limit) return undefined;
-      this.run.playInstant();
+      this.run.runNextStep();
     }
     return this.#records[this.#next];
   }
@@ -95,7 +96,7 @@ class Side {
   }
 
   line(record: Bytes | undefined): ReturnType<typeof traceLine> | undefined {
-    const { core } = this.run.world;
+    const { core } = this.run.sim;
     const nameOf = (actor: number): string => core.slots[actor - 1]?.name ?? core.clients.get(actor)?.name ?? `${actor}`;
     return record === undefined ? undefined : traceLine(record, nameOf);
   }
@@ -124,8 +125,8 @@ const rest = (left: Side, right: Side): Divergence => {
 };
 
 function compareMembers(a: HeadlessRun, b: HeadlessRun): readonly MemberComparison[] {
-  const longer = a.world.core.slots.length >= b.world.core.slots.length ? a : b;
-  return longer.world.core.slots.map(({ actor, name }) => {
+  const longer = a.sim.core.slots.length >= b.sim.core.slots.length ? a : b;
+  return longer.sim.core.slots.map(({ actor, name }) => {
     const entries = differences(entriesOf(a, actor), entriesOf(b, actor));
     const keys = differences(keysOf(a, actor), keysOf(b, actor));
     return {
@@ -141,7 +142,7 @@ function compareMembers(a: HeadlessRun, b: HeadlessRun): readonly MemberComparis
 }
 
 function stateOf(run: HeadlessRun, actor: number): ComparedMember | undefined {
-  const slot = run.world.core.slots[actor - 1];
+  const slot = run.sim.core.slots[actor - 1];
   if (slot?.status === undefined) return undefined;
   const { role, learner, term, commit, applied, lastIndex, revision } = slot.status;
   return { alive: isRunning(slot), role: learner ? 'learner' : role, term, commit, applied, lastIndex, revision };

@@ -4,17 +4,17 @@
  * replayed while nobody waits for anything, a little at a time, and checkpoints are kept on the way.
  */
 
-import { PAST_APART_MAX, type Past } from '#runtime/past/past.ts';
+import { PAST_APART_MAX, type CheckpointCache } from '#runtime/past/past.ts';
 import { replayTo, type Replay } from '#runtime/past/replay/replica.ts';
 
 /** Time may be running: the run is played in this thread too. */
-const PACE = { turnMicros: 8_000, restMillis: 16 };
+const SPEED = { turnMicros: 8_000, restMillis: 16 };
 /** Turns for one run at most, a minute of work: of a longer run the later part is replayed when somebody looks. */
 const TURNS_MAX = 7_500;
 
 /** Mutable; one for each thread that replays. */
 export class PastFiller {
-  #past: Past | undefined;
+  #past: CheckpointCache | undefined;
   /** Virtual µs up to which is filled; undefined until that is known. */
   #until: number | undefined;
   /** Up to here all was filled: where checkpoints were thinned out since, they stay so. */
@@ -23,7 +23,7 @@ export class PastFiller {
   #isUnderWay = false;
 
   /** A run came back, and this is what is left of its past. */
-  begin(past: Past): void {
+  begin(past: CheckpointCache): void {
     this.#past = past;
     this.#until = undefined;
     this.#reached = 0;
@@ -39,7 +39,7 @@ export class PastFiller {
    * Whether there is something to do in this past. Of a branch that was left the rest is replayed when somebody comes
    * back to it.
    */
-  wants(past: Past): boolean {
+  wants(past: CheckpointCache): boolean {
     return !this.#isUnderWay && this.#past === past;
   }
 
@@ -60,7 +60,7 @@ export class PastFiller {
     };
     try {
       for (let gap = this.#nextGap(past, this.#until); gap !== undefined; gap = this.#nextGap(past, this.#until)) {
-        const filled = await replayTo(gap - 1, { ...replay, known: undefined, isStale, pace: PACE });
+        const filled = await replayTo(gap - 1, { ...replay, known: undefined, isStale, pace: SPEED });
         if (isOver()) break;
         if (filled === undefined) return;
         this.#reached = gap;
@@ -75,7 +75,7 @@ export class PastFiller {
   }
 
   /** Where the first stretch ends that is too long to be replayed while somebody waits, virtual µs. */
-  #nextGap(past: Past, until: number): number | undefined {
+  #nextGap(past: CheckpointCache, until: number): number | undefined {
     const times = [past.floor, ...past.times.filter((at) => at > past.floor && at < until), until];
     return times.find((at, i) => at > this.#reached && at - (times[i - 1] ?? at) > PAST_APART_MAX);
   }

@@ -4,18 +4,18 @@
  */
 
 import type { ReplayEnvironment } from '#runtime/past/replay/replica.ts';
-import type { Past } from '#runtime/past/past.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
-import type { Inspection } from '#etcd/server/contract/step.ts';
+import type { CheckpointCache } from '#runtime/past/past.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { restoreCheckpoint } from '#sim/world/checkpoint.ts';
 import type { Condition } from '#sim/conditions/condition.ts';
 import { InProcessHost, type MemberMachine } from '#sim/hosts/in-process-host.ts';
-import { playInstant } from '#sim/hosts/player.ts';
+import { runNextStep } from '#sim/hosts/player.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
-import { World, type SubmitResult } from '#sim/world/world.ts';
+import { Simulator, type SubmitResult } from '#sim/world/world.ts';
 import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 
 /** Wall µs of play after which others get their turn. */
@@ -26,7 +26,7 @@ export interface HeadlessSetup {
   /** The commands that lie behind the fork are left out of it. */
   readonly spec: RunSpec;
   /** Checkpoints of the same branch. */
-  readonly past: Past;
+  readonly past: CheckpointCache;
   /** Gets the trace as it is written, from the first instant after {@link HeadlessRun.begunAt} on. */
   readonly onTrace?: (block: Bytes) => void;
   readonly isStale?: () => boolean;
@@ -34,7 +34,7 @@ export interface HeadlessSetup {
 
 /** Mutable; owned by who asked for it. */
 export class HeadlessRun {
-  readonly world: World;
+  readonly sim: Simulator;
   /** Virtual µs of the checkpoint that it began from; -1: from nothing. */
   readonly begunAt: number;
   readonly #host: InProcessHost<MemberMachine, MemoryDisk>;
@@ -45,31 +45,31 @@ export class HeadlessRun {
     const { environment, spec, past, onTrace } = setup;
     this.#setup = setup;
     this.#host = new InProcessHost(environment.memberKind);
-    const worldSetup = {
+    const simSetup = {
       spec,
       programs: environment.programs,
       ...(onTrace === undefined ? {} : { sink: { block: onTrace } }),
     };
     const base = past.nearest(at);
     this.begunAt = base?.at ?? -1;
-    this.world = base === undefined ? World.begin(worldSetup) : restoreCheckpoint(worldSetup, base.checkpoint, this.#host);
+    this.sim = base === undefined ? Simulator.begin(simSetup) : restoreCheckpoint(simSetup, base.checkpoint, this.#host);
   }
 
   /** Time of the next instant, if one comes. */
   get nextAt(): number | undefined {
-    return this.world.nextInstantAt();
+    return this.sim.nextStepAt();
   }
 
   /** Plays the next instant. */
-  playInstant(): void {
-    playInstant(this.world, this.#host);
+  runNextStep(): void {
+    runNextStep(this.sim, this.#host);
   }
 
   /** Plays all instants up to and with `at`. @returns false if it got stale on the way */
   async playTo(at: number): Promise<boolean> {
     const reached = await this.#play(at, () => false);
     if (reached === 'stale') return false;
-    if (at > this.world.now) this.world.advanceTo(simTime(at));
+    if (at > this.sim.now) this.sim.advanceTo(simTime(at));
     return true;
   }
 
@@ -78,18 +78,18 @@ export class HeadlessRun {
    * @param limit virtual µs
    * @returns whether it holds; undefined if it got stale
    */
-  async playUntil(condition: Condition, limit: number): Promise<boolean | undefined> {
+  async advanceTo(condition: Condition, limit: number): Promise<boolean | undefined> {
     const end = await this.#play(limit, () => this.#holds(condition));
     if (end === 'held') return true;
     if (end === 'stale') return undefined;
-    if (limit > this.world.now) this.world.advanceTo(simTime(limit));
+    if (limit > this.sim.now) this.sim.advanceTo(simTime(limit));
     return false;
   }
 
   #holds(condition: Condition): boolean {
     condition.played(undefined);
     for (;;) {
-      const look = condition.look(this.world);
+      const look = condition.look(this.sim);
       if (look.type === 'value') return look.holds;
       for (const question of look.questions) condition.answer(question, this.ask(question.actor, question.inspection));
     }
@@ -100,7 +100,7 @@ export class HeadlessRun {
     if (isDone()) return 'held';
     let turn = environment.now();
     for (let next = this.nextAt; next !== undefined && next <= limit; next = this.nextAt) {
-      this.playInstant();
+      this.runNextStep();
       if (isDone()) return 'held';
       if (environment.now() - turn <= TURN_MICROS) continue;
       await new Promise<void>((resolve) => environment.after(0, resolve));
@@ -111,13 +111,13 @@ export class HeadlessRun {
   }
 
   /** Does something to it; what the run would have done later is left out. */
-  submit(command: WorldCommand): SubmitResult {
-    return this.world.submit(command);
+  submit(command: SimCommand): SubmitResult {
+    return this.sim.submit(command);
   }
 
   /** Asks a member; undefined if it does not run. */
-  ask(actor: number, question: Inspection): Plain {
-    const life = this.world.core.slots[actor - 1]?.life;
+  ask(actor: number, question: InspectQuery): Serializable {
+    const life = this.sim.core.slots[actor - 1]?.life;
     return life === 'up' || life === 'frozen' ? this.#host.inspect(actor, question) : undefined;
   }
 }

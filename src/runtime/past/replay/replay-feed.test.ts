@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ChunkPool } from '#runtime/past/chunk-pool.ts';
-import { Past } from '#runtime/past/past.ts';
+import { CheckpointCache } from '#runtime/past/past.ts';
 import { replayTo } from '#runtime/past/replay/replica.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
@@ -17,12 +17,12 @@ it('a long replay reports a late request in the feed as fully as an early one', 
   const [early, late] = [5 * SECOND, 125 * SECOND];
   const spec = { ...newRunSpec(7, defaultRunOptions()), commands: [putAt(early), putAt(late)] };
   const { environment } = new TestTab(new FakeStorage());
-  const past = Past.begin(new ChunkPool());
+  const past = CheckpointCache.begin(new ChunkPool());
   const run = await replayTo(late + SECOND, { environment, spec, past, known: undefined, isStale: () => false });
   const factsAfter = (from: number): ReadonlySet<string> =>
     new Set(run?.recentFacts.filter(({ at }) => at >= from && at < from + SECOND).map(({ fact }) => fact.type));
   // More than the feed decodes in full between two frames.
-  expect(run?.world.traceBytes).toBeGreaterThan(256 * 1024);
+  expect(run?.sim.traceBytes).toBeGreaterThan(256 * 1024);
   expect(factsAfter(early)).toContain('replicated');
   expect(factsAfter(late)).toEqual(factsAfter(early));
 });

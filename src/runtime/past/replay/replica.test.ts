@@ -1,7 +1,7 @@
 /** A replay that is not the run that was played is found out. */
 import { describe, expect, it } from 'vitest';
 import { ChunkPool } from '#runtime/past/chunk-pool.ts';
-import { Past } from '#runtime/past/past.ts';
+import { CheckpointCache } from '#runtime/past/past.ts';
 import { proveGap, replayTo, type Replay } from '#runtime/past/replay/replica.ts';
 import { TraceMarks } from '#runtime/past/trace-marks.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
@@ -26,7 +26,7 @@ const ENVIRONMENT = {
 /** A run of 18 s with checkpoints, and what a replay of it is told. */
 async function played() {
   const told: string[] = [];
-  const past = Past.begin(new ChunkPool());
+  const past = CheckpointCache.begin(new ChunkPool());
   const replay: Replay = {
     environment: ENVIRONMENT,
     spec: { ...newRunSpec(4, defaultRunOptions()), commands: [put(4 * SECOND, '1'), put(10 * SECOND, '2')] },
@@ -37,9 +37,9 @@ async function played() {
   };
   // As the present run does it: its trace is marked as it is played.
   const half = await replayTo(3 * SECOND, replay);
-  if (half !== undefined) past.marks.note(half.played, () => half.world.traceHash().hash);
+  if (half !== undefined) past.marks.note(half.played, () => half.sim.traceHash().hash);
   const marked = await replayTo(11 * SECOND, { ...replay, known: half });
-  if (marked !== undefined) past.marks.note(marked.played, () => marked.world.traceHash().hash);
+  if (marked !== undefined) past.marks.note(marked.played, () => marked.sim.traceHash().hash);
   await replayTo(18 * SECOND, { ...replay, known: marked });
   return { replay, past, told };
 }

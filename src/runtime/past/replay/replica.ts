@@ -5,9 +5,9 @@
 
 import type { Environment } from '#runtime/workers/environment.ts';
 import { LiveRun, type Resumed } from '#runtime/run/live-run.ts';
-import { Members } from '#runtime/workers/members.ts';
+import { WorkerMemberHost } from '#runtime/workers/members.ts';
 import { CheckpointSpacing } from '#runtime/past/checkpoint-spacing.ts';
-import type { Past } from '#runtime/past/past.ts';
+import type { CheckpointCache } from '#runtime/past/past.ts';
 import { viewOf } from '#runtime/run/reopen.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 import { simTime } from '#base/brand.ts';
@@ -17,13 +17,13 @@ import { restoreInfo } from '#sim/world/checkpoint.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 
 /** How a replay shares its thread: wall µs after which others get their turn, and wall ms that they have at least. */
-export interface ReplayPace {
+export interface ReplaySpeed {
   readonly turnMicros: number;
   readonly restMillis: number;
 }
 
 /** Of a replay for which somebody waits. */
-const AWAITED: ReplayPace = { turnMicros: 40_000, restMillis: 0 };
+const AWAITED: ReplaySpeed = { turnMicros: 40_000, restMillis: 0 };
 
 /** A replay empties the feed once in this many virtual µs. */
 const FEED_MICROS = 3_000_000;
@@ -33,7 +33,7 @@ export type ReplayEnvironment = Pick<Environment, 'now' | 'after' | 'programs' |
 
 /** The run as a checkpoint has it, or at its beginning. @throws DecodeError */
 async function replicaAt(environment: ReplayEnvironment, spec: RunSpec, base: StoredCheckpoint | undefined): Promise<LiveRun> {
-  const host = new Members({ ...environment, spawn: undefined });
+  const host = new WorkerMemberHost({ ...environment, spawn: undefined });
   const resumed: Resumed | undefined =
     base === undefined
       ? undefined
@@ -53,7 +53,7 @@ async function replicaAt(environment: ReplayEnvironment, spec: RunSpec, base: St
     head: () => -1,
   });
   for (const member of base?.checkpoint.members ?? []) {
-    const how = restoreInfo(run.world, member.actor);
+    const how = restoreInfo(run.sim, member.actor);
     if (how !== undefined) await host.restore(member, how);
   }
   return run;
@@ -64,7 +64,7 @@ export interface Replay {
   readonly environment: ReplayEnvironment;
   readonly spec: RunSpec;
   /** Where to begin, and where checkpoints that the replay passes are kept. */
-  readonly past: Past;
+  readonly past: CheckpointCache;
   /** A replica of the same branch that may be played on. */
   readonly known: LiveRun | undefined;
   /** Ignores checkpoints after this instant (virtual µs). */
@@ -72,7 +72,7 @@ export interface Replay {
   /** Somebody wants something else by now. Asked once after each turn. */
   readonly isStale: () => boolean;
   /** Somebody waits for it, if nothing else is said. */
-  readonly pace?: ReplayPace;
+  readonly pace?: ReplaySpeed;
   /** A replay is not what was played: `detail` says where. */
   readonly onDiffers?: (detail: string) => void;
 }
@@ -90,7 +90,7 @@ export async function proveGap({ from, to }: { readonly from: number; readonly t
   if (replayed === undefined) return;
   const kept = await replicaAt(environment, spec, recorded);
   for (const { actor } of recorded.checkpoint.members) {
-    if (restoreInfo(kept.world, actor) === undefined) continue;
+    if (restoreInfo(kept.sim, actor) === undefined) continue;
     const [there, here] = await Promise.all([replayed.host, kept.host].map((host) => host.inspect(actor, { type: 'digest' })));
     if (!equalBytes(encodePlain(there), encodePlain(here)))
       onDiffers?.(`the replay of the run to ${to} µs: ${kept.actorNames.actorName(actor)} is not what was recorded of it`);
@@ -117,13 +117,13 @@ async function playOn(
 ): Promise<LiveRun | undefined> {
   const spacing = new CheckpointSpacing(environment.now, run, past);
   let turn = environment.now();
-  for (let next = run.world.nextInstantAt(); next !== undefined && next <= at; next = run.world.nextInstantAt()) {
+  for (let next = run.sim.nextStepAt(); next !== undefined && next <= at; next = run.sim.nextStepAt()) {
     const before = run.played;
-    await run.playInstant();
+    await run.runNextStep();
     run.terminals.take();
     // The feed skips details once too much is waiting to be taken, and no frame takes it during a replay.
     if (Math.floor(before / FEED_MICROS) !== Math.floor(run.played / FEED_MICROS)) run.feed.take();
-    const missed = past.marks.missed(before, run.played, () => run.world.traceHash().hash);
+    const missed = past.marks.missed(before, run.played, () => run.sim.traceHash().hash);
     if (missed !== undefined) onDiffers?.(`the replay of the run up to ${missed.at} µs has another trace than the run had`);
     if (spacing.isDue(run, past)) await spacing.take(run, past);
     if (environment.now() - turn > pace.turnMicros) {
@@ -132,7 +132,7 @@ async function playOn(
       turn = environment.now();
     }
   }
-  if (at > run.world.now) run.world.advanceTo(simTime(at));
+  if (at > run.sim.now) run.sim.advanceTo(simTime(at));
   run.playhead = at;
   return run;
 }

@@ -1,7 +1,7 @@
 /** One event of the trace as a reader's line: who, what kind, and its fields as text. */
 
-import { worldCommandLine } from '#terminal/world-command-line.ts';
-import type { WorldCommand } from '#terminal/world-command.ts';
+import { simCommandLine } from '#terminal/world-command-line.ts';
+import type { SimCommand } from '#terminal/world-command.ts';
 import { eventActor, NO_EVENT } from '#base/brand.ts';
 import { fromUtf8, toHex, type Bytes } from '#base/bytes.ts';
 import { decodePlain } from '#base/plain.ts';
@@ -22,8 +22,8 @@ export function traceLine(record: Bytes, nameOf: (actor: number) => string): Tra
     return { ...own, kind, fields: textsOf(said, nameOf) };
   }
   if (type === 'command' && 'command' in fields && fields.command instanceof Uint8Array) {
-    const command = decodePlain(fields.command) as unknown as WorldCommand; // the world wrote it
-    return { ...own, kind: type, fields: [['line', worldCommandLine(command) ?? command.type]] };
+    const command = decodePlain(fields.command) as unknown as SimCommand; // the world wrote it
+    return { ...own, kind: type, fields: [['line', simCommandLine(command) ?? command.type]] };
   }
   const more: readonly (readonly [string, string])[] = cause === NO_EVENT ? [] : [['because of', nameOfEvent(cause, nameOf)]];
   return { ...own, kind: type, fields: [...textsOf(fields, nameOf), ...more] };

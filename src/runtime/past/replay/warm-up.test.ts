@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ChunkPool } from '#runtime/past/chunk-pool.ts';
-import { Past } from '#runtime/past/past.ts';
+import { CheckpointCache } from '#runtime/past/past.ts';
 import { WarmUp } from '#runtime/past/replay/warm-up.ts';
 import type { StoredCheckpoint } from '#runtime/run/stored-run.ts';
 
@@ -20,13 +20,13 @@ const checkpoint = (at: number): StoredCheckpoint => ({
  * @returns where ways were warmed up from, in virtual seconds
  */
 function warmedUp(warmUp: WarmUp, seconds: number, bytesOf: (second: number) => number): readonly number[] {
-  const past = Past.begin(new ChunkPool());
+  const past = CheckpointCache.begin(new ChunkPool());
   const froms: number[] = [];
   let traceBytes = 0;
   for (let second = 1; second <= seconds; second++) {
     traceBytes += bytesOf(second);
     if (second % 3 === 0) past.add(checkpoint(second * SECOND));
-    const from = warmUp.next({ played: second * SECOND, world: { traceBytes } }, past);
+    const from = warmUp.next({ played: second * SECOND, sim: { traceBytes } }, past);
     if (from !== undefined) froms.push(from < 0 ? from : from / SECOND);
   }
   return froms;

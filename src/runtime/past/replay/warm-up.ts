@@ -6,7 +6,7 @@
  */
 
 import type { Playing } from '#runtime/past/checkpoint-spacing.ts';
-import type { Past } from '#runtime/past/past.ts';
+import type { CheckpointCache } from '#runtime/past/past.ts';
 
 /** Ways from the beginning of a run on. */
 const FIRST = 3;
@@ -23,14 +23,14 @@ export class WarmUp {
   /** Bytes of trace that a busy run must have had before it is looked at again. */
   #nextBytes = 0;
   /** As of the newest checkpoint that was seen: the branch, its time, and the trace of the run then. */
-  #seen: { readonly past: Past; readonly at: number; readonly played: number; readonly traceBytes: number } | undefined;
+  #seen: { readonly past: CheckpointCache; readonly at: number; readonly played: number; readonly traceBytes: number } | undefined;
 
   /**
    * The run went on.
    * @returns the time of a checkpoint (-1: the beginning of the run) from which the way to the next is to be replayed
    * now
    */
-  next({ played, world: { traceBytes } }: Playing, past: Past): number | undefined {
+  next({ played, sim: { traceBytes } }: Playing, past: CheckpointCache): number | undefined {
     const at = past.times.at(-1);
     if (at === undefined) return undefined;
     if (this.#first < FIRST && past.times.length > this.#first) return past.times[this.#first++ - 1] ?? -1;

@@ -3,7 +3,7 @@
 import type { Prng } from '#base/prng.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { answers } from '#runtime/why/explain.ts';
-import type { Inquiry } from '#runtime/why/inquiry.ts';
+import type { ExplainContext } from '#runtime/why/inquiry.ts';
 import { holds } from '#runtime/why/testing/claims.ts';
 import { Moment } from '#runtime/why/testing/moment.ts';
 import { pageLies } from '#runtime/why/testing/page-claims.ts';
@@ -51,9 +51,9 @@ export async function liesIn(run: RandomRun, random: Prng, how: Questioning, tal
   }
   await lab.pass(endsAt - lab.run.playhead);
   for (const at of instants(how.past, random.nextBelow(endsAt - PAST_MICROS), PAST_MICROS)) {
-    const q = await lab.lookingBack(at);
-    if (q === undefined) continue;
-    found.push(...(await liesAt(q, run, random, how, tally)).map((lie) => `looking back: ${lie}`));
+    const context = await lab.lookingBack(at);
+    if (context === undefined) continue;
+    found.push(...(await liesAt(context, run, random, how, tally)).map((lie) => `looking back: ${lie}`));
     tally.past++;
   }
   return found;
@@ -61,7 +61,7 @@ export async function liesIn(run: RandomRun, random: Prng, how: Questioning, tal
 
 /** What is said and is not so. @param q the present of the run, or an instant of its past that is looked at */
 async function liesAt(
-  q: Inquiry,
+  context: ExplainContext,
   { lab, witness, verdicts }: RandomRun,
   random: Prng,
   how: Questioning,
@@ -70,25 +70,27 @@ async function liesAt(
   const found: string[] = [];
   const momentOf = (at: number, event = 0): Moment =>
     new Moment(witness, at, witness.get(event), async (when, actor, question) =>
-      (when === q.now ? q.run : await lab.recall(when))?.ask(actor, question),
+      (when === context.now ? context.run : await lab.recall(when))?.ask(actor, question),
     );
   const isSo = (reason: WhyReason): boolean | Promise<boolean> => {
     const { fact, event, of } = reason;
-    if (of === undefined) return holds(fact, momentOf(q.now, event));
+    if (of === undefined) return holds(fact, momentOf(context.now, event));
     // One of an earlier instant comes again and again, and may need that instant played again.
     const claim = JSON.stringify(reason);
     const verdict = verdicts.get(claim) ?? holds(fact, momentOf(of, event));
     verdicts.set(claim, verdict);
     return verdict;
   };
-  const forgetful: Inquiry = { ...q, earlier: () => Promise.resolve(undefined) };
-  const selections = [...(await selectionsAt(q, lab.items, witness, random, how.share))];
+  const forgetful: ExplainContext = { ...context, earlier: () => Promise.resolve(undefined) };
+  const selections = [...(await selectionsAt(context, lab.items, witness, random, how.share))];
   for (const selection of selections) {
-    const { question, reasons, chain } = await answers.why(random.nextFloat() < how.replayed ? q : forgetful, selection);
-    const asked = `asked at ${q.now} of ${JSON.stringify(selection ?? 'all')}: ${question.type}`;
+    const { question, reasons, chain } = await answers.why(random.nextFloat() < how.replayed ? context : forgetful, selection);
+    const asked = `asked at ${context.now} of ${JSON.stringify(selection ?? 'all')}: ${question.type}`;
     count(tally.questions, question.type);
     const isTrue =
-      question.type === 'forgotten' ? isForgotten(selection, witness, lab.run.window.since) : isTrueQuestion(question, momentOf(q.now));
+      question.type === 'forgotten'
+        ? isForgotten(selection, witness, lab.run.window.since)
+        : isTrueQuestion(question, momentOf(context.now));
     if (!isTrue) found.push(`question ${JSON.stringify(question)} ${asked}`);
     for (const reason of [...reasons, ...chain]) {
       count(tally.claims, reason.fact.type);
@@ -100,18 +102,18 @@ async function liesAt(
       selections.push(
         chosen.fact.type === 'message' ? { type: 'message', id: chosen.event } : { type: 'event', id: chosen.event, at: chosen.at },
       );
-    if (selection?.type === 'request') found.push(...lifeLies(q, selection.id, witness));
+    if (selection?.type === 'request') found.push(...lifeLies(context, selection.id, witness));
   }
-  return [...found, ...pageLies(q.run as LiveRun, momentOf(q.now))]; // LiveLab asks about one that is played
+  return [...found, ...pageLies(context.run as LiveRun, momentOf(context.now))]; // LiveRunFixture asks about one that is played
 }
 
 /** Stages of a request's life that did not begin with their event, or had not ended by now. */
-function lifeLies(q: Inquiry, id: number, witness: Witness): readonly string[] {
-  const stages = answers.life(q, id)?.stages ?? [];
+function lifeLies(context: ExplainContext, id: number, witness: Witness): readonly string[] {
+  const stages = answers.life(context, id)?.stages ?? [];
   return stages
-    .filter(({ event, from, to = q.now, lost }) => {
+    .filter(({ event, from, to = context.now, lost }) => {
       const isLost = witness.effectsOf(event).some((told) => told.event.type === 'message-lost');
-      return witness.get(event)?.at !== from || to < from || to > q.now || (lost && !isLost);
+      return witness.get(event)?.at !== from || to < from || to > context.now || (lost && !isLost);
     })
-    .map((stage) => `life of ${id} at ${q.now}: ${JSON.stringify(stage)}`);
+    .map((stage) => `life of ${id} at ${context.now}: ${JSON.stringify(stage)}`);
 }

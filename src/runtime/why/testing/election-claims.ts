@@ -1,13 +1,13 @@
 /** What the reasons about elections say, held against the run. */
 
-import { slotOf, upTo, type Still } from '#runtime/why/testing/witness.ts';
+import { simMemberOf, upTo, type Still } from '#runtime/why/testing/witness.ts';
 import type { Claims } from '#runtime/why/testing/claim.ts';
 import type { Journey, Moment } from '#runtime/why/testing/moment.ts';
 import type { LogPosition, SilenceReason } from '#protocol/why/why.ts';
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
 const isOlder = (a: LogPosition, b: LogPosition): boolean => a.term < b.term || (a.term === b.term && a.index < b.index);
-const votersBy = (still: Still, member: string): number => slotOf(still, member)?.status?.voters.length ?? 0;
+const votersBy = (still: Still, member: string): number => simMemberOf(still, member)?.status?.voters.length ?? 0;
 
 /** Whether a member is silent to another for the reason that is given. */
 export function isSilent(m: Moment, member: string, to: string, reason: SilenceReason): boolean {
@@ -199,7 +199,7 @@ export const ELECTION_CLAIMS: Claims<
 const isVoterOf = (m: Moment, member: string, other: number, at: number): boolean =>
   m.witness.stills(at).every((still) => {
     const id = still.slots.find(({ actor }) => actor === other)?.status?.id;
-    return id !== undefined && slotOf(still, member)?.status?.voters.includes(id) === true;
+    return id !== undefined && simMemberOf(still, member)?.status?.voters.includes(id) === true;
   });
 
 /** What a member's clock showed at an instant. */

@@ -5,15 +5,15 @@
 
 import type { Moment } from '#runtime/why/testing/moment.ts';
 import type { Told } from '#runtime/why/testing/witness.ts';
-import type { FeedFact, FeedItem } from '#protocol/feed.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 
-type Kind = FeedFact['type'];
-type Check<K extends Kind> = (fact: Extract<FeedFact, { readonly type: K }>, told: Told, m: Moment, item: FeedItem) => boolean;
+type Kind = FeedEvent['type'];
+type Check<K extends Kind> = (fact: Extract<FeedEvent, { readonly type: K }>, told: Told, m: Moment, item: FeedItem) => boolean;
 
 /** One that says no more than that its event came. */
 const came =
   (type: Told['event']['type']) =>
-  (_fact: FeedFact, { event }: Told): boolean =>
+  (_fact: FeedEvent, { event }: Told): boolean =>
     event.type === type;
 
 /** Whether a member was so around an event. */

@@ -1,17 +1,17 @@
 /** The instant of which a claim speaks: what had happened by then, and how everything stood. */
 
-import type { Inspection } from '#etcd/server/contract/step.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { LogAnswer, RaftAnswer } from '#etcd/server/contract/inspection.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { RaftEventType } from '#etcd/raft/event.ts';
 import type { TraceKind } from '#etcd/trace/event.ts';
 import {
   isCut,
   nameOfId,
-  slotOf,
+  simMemberOf,
   upTo,
   type CoreTold,
-  type SlotSnapshot,
+  type SimMemberSnapshot,
   type Still,
   type Told,
   type TraceTold,
@@ -19,7 +19,7 @@ import {
 } from '#runtime/why/testing/witness.ts';
 
 /** Asks a member as it was at an instant. */
-export type Ask = (at: number, actor: number, question: Inspection) => Promise<Plain>;
+export type Ask = (at: number, actor: number, question: InspectQuery) => Promise<Serializable>;
 
 export class Moment {
   readonly at: number;
@@ -44,9 +44,9 @@ export class Moment {
   }
 
   /** Whether a member was as `holds` says. */
-  wasSlot(name: string, holds: (slot: SlotSnapshot, still: Still) => boolean): boolean {
+  wasSlot(name: string, holds: (slot: SimMemberSnapshot, still: Still) => boolean): boolean {
     return this.was((still) => {
-      const slot = slotOf(still, name);
+      const slot = simMemberOf(still, name);
       return slot !== undefined && holds(slot, still);
     });
   }
@@ -81,7 +81,7 @@ export class Moment {
 
   /** Whether two members ran, and both ways between them were open. */
   inTouch(still: Still, a: string, b: string): boolean {
-    const [one, other] = [slotOf(still, a), slotOf(still, b)];
+    const [one, other] = [simMemberOf(still, a), simMemberOf(still, b)];
     if (one?.life !== 'up' || other?.life !== 'up') return false;
     return !isCut(still, one.actor, other.actor) && !isCut(still, other.actor, one.actor);
   }
@@ -94,7 +94,7 @@ export class Moment {
   /** Messages between two members, in order. */
   sent(from: string, to: string, messages: readonly string[]): readonly TraceTold<'message-sent'>[] {
     const sender = this.actor(from);
-    const ids: readonly bigint[] = this.stills.flatMap((still) => slotOf(still, to)?.status?.id ?? []);
+    const ids: readonly bigint[] = this.stills.flatMap((still) => simMemberOf(still, to)?.status?.id ?? []);
     return messages
       .flatMap((message) => upTo(this.witness.sentBy(sender, message), this.at).filter(({ event }) => ids.includes(event.to)))
       .sort((a, b) => a.place - b.place);
@@ -113,7 +113,7 @@ export class Moment {
     return ends.find(({ event }) => event.type === 'message-delivered') ?? ends[0];
   }
 
-  ask(name: string, question: Inspection): Promise<Plain> {
+  ask(name: string, question: InspectQuery): Promise<Serializable> {
     return this.#ask(this.at, this.actor(name), question);
   }
 

@@ -3,15 +3,15 @@
 import { buildFrame } from '#runtime/frame/build.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import type { Moment } from '#runtime/why/testing/moment.ts';
-import { isCut, type SlotSnapshot, type Still } from '#runtime/why/testing/witness.ts';
-import type { TapeItem } from '#protocol/feed.ts';
+import { isCut, type SimMemberSnapshot, type Still } from '#runtime/why/testing/witness.ts';
+import type { TimelineItem } from '#protocol/feed.ts';
 import type { Headline, Remedy } from '#protocol/frame.ts';
 
-const leads = ({ life, status }: SlotSnapshot, term: number): boolean =>
+const leads = ({ life, status }: SimMemberSnapshot, term: number): boolean =>
   (life === 'up' || life === 'frozen') && status?.role === 'leader' && status.term === term;
 
 /** Of a band: who leads is leading, and who led was. */
-function isTrueBand({ term, leader, leaderTo }: Extract<TapeItem, { readonly type: 'term' }>, m: Moment): boolean {
+function isTrueBand({ term, leader, leaderTo }: Extract<TimelineItem, { readonly type: 'term' }>, m: Moment): boolean {
   if (leader === undefined) return true;
   // One may win and die at a crash point in one instant.
   const won = m.core('became-leader').find(({ actor, event }) => actor === m.actor(leader) && event.term === term);
@@ -21,8 +21,8 @@ function isTrueBand({ term, leader, leaderTo }: Extract<TapeItem, { readonly typ
 }
 
 /** Whether some member could have a majority if `running` did run: itself, and whom it can hear and be heard by. */
-function canMeet(still: Still, running: readonly SlotSnapshot[]): boolean {
-  const opens = (a: SlotSnapshot, b: SlotSnapshot): boolean =>
+function canMeet(still: Still, running: readonly SimMemberSnapshot[]): boolean {
+  const opens = (a: SimMemberSnapshot, b: SimMemberSnapshot): boolean =>
     a === b || (!isCut(still, a.actor, b.actor) && !isCut(still, b.actor, a.actor));
   return running.some((slot) => {
     const voters = slot.status?.voters ?? [];
@@ -83,7 +83,7 @@ export function headlineIn(run: LiveRun): Headline {
     looking: false,
     since: 0,
   } as const;
-  return buildFrame(run.world, facts, time, { messages: [], crowd: [] }, run.details, []).headline;
+  return buildFrame(run.sim, facts, time, { messages: [], crowd: [] }, run.details, []).headline;
 }
 
 /** What the page says of itself at the present instant and is not so. */

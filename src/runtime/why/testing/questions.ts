@@ -1,14 +1,14 @@
 /** What can be asked at an instant of a run, and whether each question is itself true. */
 
-import type { Inspection } from '#etcd/server/contract/step.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { KeysAnswer, LeasesAnswer, LogAnswer, WatchersAnswer } from '#etcd/server/contract/inspection.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import type { Prng } from '#base/prng.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
-import type { Inquiry } from '#runtime/why/inquiry.ts';
+import type { ExplainContext } from '#runtime/why/inquiry.ts';
 import type { Moment } from '#runtime/why/testing/moment.ts';
-import { countUpTo, isCut, slotOf, upTo, type Told, type Witness } from '#runtime/why/testing/witness.ts';
-import type { Slot } from '#sim/state/slot.ts';
+import { countUpTo, isCut, simMemberOf, upTo, type Told, type Witness } from '#runtime/why/testing/witness.ts';
+import type { SimMember } from '#sim/state/slot.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyQuestion } from '#protocol/why/why.ts';
@@ -39,13 +39,13 @@ function ofAnyKind(random: Prng, items: readonly FeedItem[]): readonly FeedItem[
  * @param share of these that is kept, at random; the cluster as a whole is always asked about
  */
 export async function selectionsAt(
-  { run: shown, now }: Inquiry,
+  { run: shown, now }: ExplainContext,
   items: readonly FeedItem[],
   witness: Witness,
   random: Prng,
   share: number,
 ): Promise<readonly (Selection | undefined)[]> {
-  const { slots, clients } = shown.world.core;
+  const { slots, clients } = shown.sim.core;
   const isKept = (): boolean => random.nextFloat() < share;
   const some = <T>(list: readonly T[], count: number, end = list.length): readonly T[] => draw(random, list, count, end).filter(isKept);
   const past = <T extends { readonly at: number }>(list: readonly T[], count: number): readonly T[] =>
@@ -80,10 +80,10 @@ export async function selectionsAt(
 }
 
 /** Entries, a key, a lease and a watch of a member. */
-async function storedIn(shown: ReadableRun, { name: member, actor, status }: Slot, random: Prng): Promise<readonly Selection[]> {
+async function storedIn(shown: ReadableRun, { name: member, actor, status }: SimMember, random: Prng): Promise<readonly Selection[]> {
   const last = status?.lastIndex ?? 0;
   // What is asked for is what is answered.
-  const ask = async <T>(question: Inspection): Promise<T | undefined> => (await shown.ask(actor, question)) as unknown as T | undefined; // see above
+  const ask = async <T>(question: InspectQuery): Promise<T | undefined> => (await shown.ask(actor, question)) as unknown as T | undefined; // see above
   const all = new Uint8Array([0]);
   const log = await ask<LogAnswer>({ type: 'log', from: Math.max(1, last - 30), to: last });
   const keys = await ask<KeysAnswer>({ type: 'keys', key: all, rangeEnd: all, revision: 0, limit: 20 });
@@ -143,7 +143,8 @@ export function isTrueQuestion(question: WhyQuestion, m: Moment): boolean {
     case 'link':
       return m.was(
         (still) =>
-          isCut(still, slotOf(still, question.from)?.actor ?? 0, slotOf(still, question.to)?.actor ?? 0) === (question.state === 'cut'),
+          isCut(still, simMemberOf(still, question.from)?.actor ?? 0, simMemberOf(still, question.to)?.actor ?? 0) ===
+          (question.state === 'cut'),
       );
     default:
       return true;

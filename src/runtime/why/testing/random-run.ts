@@ -4,12 +4,12 @@ import { runChaos } from '#analysis/chaos/run.ts';
 import type { FaultMix } from '#analysis/chaos/fault-plans/mix.ts';
 import { seedPlan } from '#analysis/chaos/seed-plan.ts';
 import { createPrng } from '#base/prng.ts';
-import { LiveLab } from '#runtime/testing/live-lab.ts';
+import { LiveRunFixture } from '#runtime/testing/live-lab.ts';
 import { Witness } from '#runtime/why/testing/witness.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 
 export interface RandomRun {
-  readonly lab: LiveLab;
+  readonly lab: LiveRunFixture;
   readonly witness: Witness;
   /** Of the claims about earlier instants that were held against it. */
   readonly verdicts: Map<string, boolean | Promise<boolean>>;
@@ -27,7 +27,7 @@ export function randomRun(seed: number, mix: FaultMix, micros: number): RandomRu
   const traffic = plan.traffic && { ...plan.traffic, pauseMs: plan.traffic.pauseMs * rest };
   const sink = { block: (bytes: Uint8Array): void => witness.take(bytes) };
   const { spec, endedAt } = runChaos({ ...plan, mix: { ...mix, pauseMs: mix.pauseMs * rest }, traffic, sink }, createEtcdHost());
-  const lab = new LiveLab(spec.seed, spec.options, spec.commands);
-  lab.onInstant = (run) => witness.look(run.played, run.world.core);
+  const lab = new LiveRunFixture(spec.seed, spec.options, spec.commands);
+  lab.onStep = (run) => witness.look(run.played, run.sim.core);
   return { lab, witness, endsAt: endedAt, verdicts: new Map() };
 }

@@ -5,7 +5,7 @@ import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { Claims } from '#runtime/why/testing/claim.ts';
 import { isSilent } from '#runtime/why/testing/election-claims.ts';
 import type { Moment } from '#runtime/why/testing/moment.ts';
-import { slotOf, type Told } from '#runtime/why/testing/witness.ts';
+import { simMemberOf, type Told } from '#runtime/why/testing/witness.ts';
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
 const sorted = (names: readonly string[]): string => [...names].sort().join();
@@ -132,7 +132,7 @@ export const NETWORK_CLAIMS: Claims<
     needed === majority(of) &&
     up.length + down.length === of &&
     up.every((name) => m.wasSlot(name, ({ life }) => life === 'up')) &&
-    down.every((name) => m.was((still) => slotOf(still, name)?.life !== 'up')) &&
+    down.every((name) => m.was((still) => simMemberOf(still, name)?.life !== 'up')) &&
     m.was((still) => still.slots.some(({ status }) => status?.voters.length === of)),
   // No member can gather a majority of those that run.
   split: ({ sides, needed }, m) =>

@@ -8,9 +8,9 @@ import type { Bytes } from '#base/bytes.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent, RaftEventType } from '#etcd/raft/event.ts';
-import type { MemberLife, Slot } from '#sim/state/slot.ts';
+import type { MemberLife, SimMember } from '#sim/state/slot.ts';
 import { isClient } from '#sim/state/links.ts';
-import { actorName, type WorldCore } from '#sim/state/world-core.ts';
+import { actorName, type SimState } from '#sim/state/world-core.ts';
 import { decodeTraceEvent, forEachRecord, type TraceEvent, type TraceKind } from '#etcd/trace/event.ts';
 
 /** An event of the world, a member, a client (`E` of the trace) or of a member's core (`E` of Raft). */
@@ -26,7 +26,7 @@ export type TraceTold<K extends TraceKind> = Told<Extract<TraceEvent, { readonly
 export type CoreTold<K extends RaftEventType> = Told<Extract<RaftEvent, { readonly type: K }>>;
 
 /** A member after an instant. */
-export type SlotSnapshot = Readonly<Pick<Slot, 'actor' | 'name' | 'crash' | 'ended' | 'disk' | 'begun' | 'clock' | 'config'>> & {
+export type SimMemberSnapshot = Readonly<Pick<SimMember, 'actor' | 'name' | 'crash' | 'ended' | 'disk' | 'begun' | 'clock' | 'config'>> & {
   readonly life: MemberLife;
   readonly status: MemberStatus | undefined;
 };
@@ -34,7 +34,7 @@ export type SlotSnapshot = Readonly<Pick<Slot, 'actor' | 'name' | 'crash' | 'end
 /** Everything after an instant. */
 export interface Still {
   readonly at: number;
-  readonly slots: readonly SlotSnapshot[];
+  readonly slots: readonly SimMemberSnapshot[];
   readonly sides: readonly (readonly number[])[];
   /** Ways between actors that are cut by themselves, and that lose at random: `from>to`. */
   readonly cut: ReadonlySet<string>;
@@ -86,8 +86,8 @@ export class Witness {
   }
 
   /** An instant was played. */
-  look(at: number, core: WorldCore): void {
-    const ways = (holds: (link: ReturnType<WorldCore['links']['all']>[number]) => boolean): ReadonlySet<string> => {
+  look(at: number, core: SimState): void {
+    const ways = (holds: (link: ReturnType<SimState['links']['all']>[number]) => boolean): ReadonlySet<string> => {
       const found = core.links.all().filter(holds);
       return found.length === 0 ? NO_WAYS : new Set(found.map(({ from, to }) => `${from}>${to}`));
     };
@@ -180,6 +180,6 @@ export function isCut({ cut, sides }: Still, from: number, to: number): boolean 
 }
 
 export const isMember = (actor: number): boolean => actor > 0 && !isClient(actor);
-export const slotOf = (still: Still, name: string): SlotSnapshot | undefined => still.slots.find((slot) => slot.name === name);
+export const simMemberOf = (still: Still, name: string): SimMemberSnapshot | undefined => still.slots.find((slot) => slot.name === name);
 export const nameOfId = (still: Still, id: NodeId | bigint): string | undefined =>
   still.slots.find(({ status }) => status?.id === id)?.name;

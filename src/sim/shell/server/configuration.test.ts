@@ -1,9 +1,9 @@
 /** Flags, variables and configuration files as people write them; the texts are those of real etcd 3.5.16. */
 
 import { expect, it } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
-const lab = new ShellLab();
+const lab = new ShellFixture();
 lab.line('play kill all');
 const logOf = (line: string): string => lab.line(`play wipe all; ${line}`).stderr;
 const withFlags = (flags: string): string => logOf(`timeout 0.1 etcd ${flags}`);
@@ -65,7 +65,7 @@ it('the process tells of its variables, its directory and its listeners', () => 
 });
 
 it('etcdctl warns of a misspelt variable, and restores with the flags of etcdutl', () => {
-  const one = new ShellLab();
+  const one = new ShellFixture();
   expect(one.line('ETCDCTL_API=3 ETCDCTL_ENDPOINT=x etcdctl snapshot save s').stderr).toMatch(
     /^.*"unrecognized environment variable","environment-variable":"ETCDCTL_ENDPOINT=x"\}\n$/,
   );

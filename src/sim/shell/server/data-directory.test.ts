@@ -1,13 +1,13 @@
 /** What runbooks do with data directories; each line gave the same with real etcd 3.5.16. */
 
 import { expect, it } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
 const START = 'etcd --data-dir lib/d 2> /dev/null & sleep 1';
 const STOP = 'kill $!; wait';
 
-function running(): ShellLab {
-  const lab = new ShellLab();
+function running(): ShellFixture {
+  const lab = new ShellFixture();
   lab.line(`play kill all; ${START}; etcdctl put a 1`);
   return lab;
 }

@@ -3,22 +3,22 @@
 import { fileFailure, type FileAnswer } from '#terminal/file-request.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import type { DiskAnswer } from '#etcd/server/contract/inspection.ts';
-import type { Inspection } from '#etcd/server/contract/step.ts';
+import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { DATABASE, folderOf, MEMBER_FOLDER, type DirectoryFile } from '#sim/files/member-files.ts';
 import { listWithin } from '#sim/files/member-listing.ts';
-import type { Slot } from '#sim/state/slot.ts';
+import type { SimMember } from '#sim/state/slot.ts';
 import { isRunning } from '#sim/state/world-core.ts';
 
 export interface Place {
-  readonly slot: Slot;
+  readonly slot: SimMember;
   readonly directory: string;
 }
 
 const nameOnDisk = (within: string): string => within.slice(MEMBER_FOLDER.length + 1);
 const isCurrent = ({ slot, directory }: Place): boolean => folderOf(slot, directory) === slot.config.folder;
 
-function* ask({ slot }: Place, inspection: Inspection): Task<unknown, JobWait> {
+function* ask({ slot }: Place, inspection: InspectQuery): Task<unknown, JobWait> {
   return yield { type: 'host', wait: { type: 'ask', question: { actor: slot.actor, inspection } } };
 }
 

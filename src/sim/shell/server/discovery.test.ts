@@ -1,7 +1,7 @@
 /** `--discovery` and `--discovery-srv`, as etcd 3.5.16 answers them. */
 
 import { describe, expect, it } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
 const URL = 'http://127.0.0.1:2379/v2/keys/discovery/tok';
 const member = (i: number, flags: string, host = '127.0.0.1'): string =>
@@ -9,7 +9,7 @@ const member = (i: number, flags: string, host = '127.0.0.1'): string =>
   `--listen-client-urls=http://127.0.0.1:${i}2379 --advertise-client-urls=http://${host}:${i}2379 ${flags}`;
 
 describe('discovery by a URL', () => {
-  const lab = new ShellLab({ nodes: 1, enableV2: true });
+  const lab = new ShellFixture({ nodes: 1, enableV2: true });
   lab.pass(2000);
 
   it('needs the size of the cluster', () => {
@@ -89,7 +89,7 @@ describe('discovery by the name service', () => {
   const zone = [1, 2, 3].flatMap((i) => [record('etcd-server', i, '2380'), record('etcd-client', i, '2379')]).join('\n');
 
   it('members and clients find each other', () => {
-    const lab = new ShellLab({ nodes: 1 });
+    const lab = new ShellFixture({ nodes: 1 });
     lab.line('play kill all');
     expect(lab.line(member(1, '--discovery-srv example.com')).stderr).toContain(
       '"msg":"discovery failed","error":"error setting up initial cluster: error querying DNS SRV records for _etcd-server-ssl lookup _etcd-server-ssl._tcp.example.com on 127.0.0.1:53: no such host; error',
@@ -119,7 +119,7 @@ describe('discovery by the name service', () => {
 
 /** Texts of the source of etcd 3.6. */
 describe('discovery by a token', () => {
-  const lab = new ShellLab({ profile: '3.6' });
+  const lab = new ShellFixture({ profile: '3.6' });
   const FLAGS = '--discovery-token tok --discovery-endpoints http://127.0.0.1:2379';
 
   it('needs the size of the cluster', () => {

@@ -11,7 +11,7 @@ import type { Discovery, Registry } from '#terminal/etcd-flags/discovery-flags.t
 import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { formatId, memberIdOf } from '#etcd/server/contract/ids.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { urlAt } from '#sim/state/endpoint.ts';
 import type { Files } from '#sim/state/files.ts';
 
@@ -50,7 +50,7 @@ export const joined = (flags: LaunchFlags, token: string, cluster: string): Laun
   initialClusterToken: token,
 });
 
-const line = (level: ServerLine['level'], message: string, fields: Readonly<Record<string, Plain>> = {}): ServerLine => ({
+const line = (level: ServerLine['level'], message: string, fields: Readonly<Record<string, Serializable>> = {}): ServerLine => ({
   level,
   message,
   fields,

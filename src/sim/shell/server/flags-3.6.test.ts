@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
 /** Texts of the source of etcd 3.6.14. */
 describe('the etcd command of 3.6', () => {
-  const lab = new ShellLab({ ...defaultRunOptions('3.6'), nodes: 1 });
+  const lab = new ShellFixture({ ...defaultRunOptions('3.6'), nodes: 1 });
   lab.line('play kill all; play wipe all');
 
   it.each([
@@ -47,7 +47,7 @@ describe('the etcd command of 3.6', () => {
     expect(started.printed().stderr).toContain(
       "--experimental-compaction-batch-limit is deprecated in v3.6 and will be decommissioned in v3.7. Use '--compaction-batch-limit' instead.",
     );
-    expect(lab.world.core.slots[0]?.config.settings).toMatchObject({
+    expect(lab.sim.core.slots[0]?.config.settings).toMatchObject({
       compactionBatchLimit: 7,
       warningApplyMicros: 50_000,
       leaseCheckpoint: true,
@@ -60,7 +60,7 @@ describe('the etcd command of 3.6', () => {
     lab.line("printf 'corrupt-check-time: 2m\\nfeature-gates: LeaseCheckpoint=true\\n' > etcd.yaml");
     lab.begin('etcd --config-file etcd.yaml', undefined);
     lab.pass(3000);
-    expect(lab.world.core.slots[0]?.config.settings).toMatchObject({ corruptCheckMicros: 120_000_000, leaseCheckpoint: true });
+    expect(lab.sim.core.slots[0]?.config.settings).toMatchObject({ corruptCheckMicros: 120_000_000, leaseCheckpoint: true });
   });
 
   it('lists its own flags', () => {
@@ -72,12 +72,12 @@ describe('the etcd command of 3.6', () => {
 });
 
 it('3.5 does not know the flags of 3.6', () => {
-  const lab = new ShellLab({ nodes: 1 });
+  const lab = new ShellFixture({ nodes: 1 });
   expect(lab.line('etcd --feature-gates=LeaseCheckpoint=true').stderr).toContain('flag provided but not defined: -feature-gates\n');
 });
 
 it('a member of 3.6 says how it comes to be, and whether others are learners', () => {
-  const lab = new ShellLab({ ...defaultRunOptions('3.6'), nodes: 1 });
+  const lab = new ShellFixture({ ...defaultRunOptions('3.6'), nodes: 1 });
   lab.line('play kill all; play wipe all');
   const { printed } = lab.begin('etcd --feature-gates LeaseCheckpoint=true', undefined);
   lab.pass(2000);
@@ -100,7 +100,7 @@ it('a member of 3.6 says how it comes to be, and whether others are learners', (
 });
 
 it('a member of 3.6 does not start with more learners than it allows', () => {
-  const lab = new ShellLab({ profile: '3.6' });
+  const lab = new ShellFixture({ profile: '3.6' });
   lab.line('play kill all; play wipe all; etcd --max-learners 2 --snapshot-count 1 2> /dev/null & sleep 1');
   lab.line('for p in 1 2; do etcdctl member add l$p --learner --peer-urls http://127.0.0.1:338$p; done; etcdctl put a 1; kill %1; wait');
   expect(lab.line('timeout 1 etcd').stderr).toContain('"msg":"bootstrap failed","error":"membership: too many learner members in cluster"');

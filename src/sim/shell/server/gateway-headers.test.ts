@@ -1,9 +1,9 @@
 /** Answers of a real etcd 3.5.16 with version 2 of the gateway. */
 
 import { expect, it } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
-const lab = new ShellLab({ newerGateway: true });
+const lab = new ShellFixture({ newerGateway: true });
 const post = (path: string, body: string, header: string): string =>
   lab.line(`curl -si localhost:2379/v3/${path} -d '${body}' -H '${header}'`).stdout;
 

@@ -1,7 +1,7 @@
 /** `etcdctl make-mirror` between two clusters of a run. What comes of it was recorded from etcd 3.5.16. */
 
 import { describe, expect, it } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
 const OTHER =
   'etcd --name other --listen-client-urls http://127.0.0.1:3379 --advertise-client-urls http://127.0.0.1:3379 --listen-peer-urls http://127.0.0.1:3380 ' +
@@ -9,8 +9,8 @@ const OTHER =
 const there = 'etcdctl --endpoints=127.0.0.1:3379';
 
 /** A cluster with four keys, and an empty one beside it. */
-function twoClusters(options: ConstructorParameters<typeof ShellLab>[0] = {}): ShellLab {
-  const lab = new ShellLab({ nodes: 1, ...options });
+function twoClusters(options: ConstructorParameters<typeof ShellFixture>[0] = {}): ShellFixture {
+  const lab = new ShellFixture({ nodes: 1, ...options });
   lab.line(OTHER);
   lab.pass(3000);
   lab.line('for k in a/1 a/2 b/1 ba/a/x; do etcdctl put $k v$k; done');

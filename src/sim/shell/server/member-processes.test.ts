@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
 it('a script finds the processes of members, and signals them', () => {
-  const lab = new ShellLab({ nodes: 3 });
+  const lab = new ShellFixture({ nodes: 3 });
   expect(lab.line("ps -ef | awk '/[e]tcd/ {print $2}'").stdout).toBe(lab.line('pgrep -x etcd').stdout);
   expect(lab.line('kill -0 $(pidof etcd) && pgrep -c etcd').stdout).toBe('3\n');
   lab.line("kill -STOP $(pgrep -f 'name etcd-1'); kill -9 $(pgrep -f 'name etcd-2')");
-  expect(lab.world.core.slots.map(({ life }) => life)).toEqual(['frozen', 'dead', 'up']);
+  expect(lab.sim.core.slots.map(({ life }) => life)).toEqual(['frozen', 'dead', 'up']);
   lab.line("kill -CONT $(pgrep -f 'name etcd-1'); kill $(pidof etcd); sleep 10");
   expect(lab.line('pgrep etcd')).toMatchObject({ stdout: '', code: 1 });
   expect(lab.line("pgrep '('").code).toBe(2);
 });
 
 it('kill -0 leaves a job running', () => {
-  expect(new ShellLab().line('sleep 1 & kill -0 $!; wait $!; echo $?').stdout).toBe('0\n');
+  expect(new ShellFixture().line('sleep 1 & kill -0 $!; wait $!; echo $?').stdout).toBe('0\n');
 });

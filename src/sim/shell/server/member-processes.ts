@@ -2,12 +2,12 @@
 
 import { launchWords } from '#terminal/launch-line.ts';
 import type { MemberProcess } from '#terminal/shell/host.ts';
-import { isRunning, type WorldCore } from '#sim/state/world-core.ts';
+import { isRunning, type SimState } from '#sim/state/world-core.ts';
 
 /** Far above the numbers of a shell's jobs. */
 const FIRST_PID = 900_000;
 
-export const memberProcesses = (core: WorldCore): readonly MemberProcess[] =>
+export const memberProcesses = (core: SimState): readonly MemberProcess[] =>
   core.slots
     .filter(isRunning)
     .map(({ name, startedAs, config }) => ({ pid: String(FIRST_PID + startedAs), name, command: launchWords(config).join(' ') }));

@@ -1,10 +1,10 @@
 /** What real etcd 3.5.16 and 3.4.23 answer at their peer ports. */
 
 import { expect, it } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
-const lab = new ShellLab();
-const older = new ShellLab({ profile: '3.4.23' });
+const lab = new ShellFixture();
+const older = new ShellFixture({ profile: '3.4.23' });
 const ask = (words: string, at = lab): string => at.line(`curl -sw '%{http_code}' localhost:${words}`).stdout;
 const LEARNER = 'etcdctl member add l --learner --peer-urls http://127.0.0.1:2480';
 for (const one of [lab, older])
@@ -54,22 +54,22 @@ it.each([
   ['3.5', '{"message":"Internal Server Error"}500'],
   ['3.6', 'membership: ID not found\n404'],
 ] as const)('a promotion with the token of root, in %s', (profile, answer) => {
-  const at = new ShellLab({ profile });
+  const at = new ShellFixture({ profile });
   at.line(`etcdctl user add root:x; etcdctl auth enable
     token=$(curl -s localhost:2379/v3/auth/authenticate -d '{"name":"root","password":"x"}' | jq -r .token)`);
   expect(ask('2380/members/promote/1 -XPOST -H "Authorization: $token"', at)).toBe(answer);
 });
 
 it('a member that waits for the others answers already', () => {
-  const at = new ShellLab();
+  const at = new ShellFixture();
   at.line('play kill all; etcd --name a --initial-cluster a=http://localhost:2380,b=http://localhost:2480 2> /dev/null & sleep 0.1');
   expect(ask('2380/version -m 1', at)).toBe('{"etcdserver":"3.5.16","etcdcluster":"not_decided"}200');
 });
 
 it('a follower knows that another is down: it adds no member and keeps those that run', () => {
-  const at = new ShellLab({ nodes: 3 });
+  const at = new ShellFixture({ nodes: 3 });
   at.line('sleep 6');
-  const [asked, down] = at.world.core.slots.filter(({ status }) => status?.role !== 'leader');
+  const [asked, down] = at.sim.core.slots.filter(({ status }) => status?.role !== 'leader');
   at.line(`play kill ${down?.name}; sleep 0.2; export ETCDCTL_ENDPOINTS=${asked?.config.clientUrls[0]}`);
   const add = 'etcdctl member add n --peer-urls http://127.0.0.1:2680';
   for (const line of [add, `etcdctl member remove ${asked?.status?.id.toString(16)}`])

@@ -1,19 +1,19 @@
 /** What a member of 3.6 and its etcdctl say while they run; texts of the source of 3.6.14. */
 
 import { expect, it } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 
 const start = (flags = ''): string => `etcd ${flags} 2> log & sleep 3`;
 const STOP = 'kill $!; sleep 1';
 const learner = (n: number): string => `etcdctl member add l${n} --learner --peer-urls http://127.0.0.1:${n}2380`;
 
-function labWith(flags = '', profile: '3.5' | '3.6' = '3.6'): ShellLab {
-  const lab = new ShellLab({ ...defaultRunOptions(profile), nodes: 1 });
+function labWith(flags = '', profile: '3.5' | '3.6' = '3.6'): ShellFixture {
+  const lab = new ShellFixture({ ...defaultRunOptions(profile), nodes: 1 });
   lab.line(`play kill all; play wipe all; ${start(flags)}`);
   return lab;
 }
-const logAfter = (lab: ShellLab, line: string): string => lab.line(`${line}; sleep 1; cat log`).stdout;
+const logAfter = (lab: ShellFixture, line: string): string => lab.line(`${line}; sleep 1; cat log`).stdout;
 
 it('gates show in the metrics and the log', () => {
   const gates = 'LeaseCheckpoint=false,SetMemberLocalAddr=true,StopGRPCServiceOnDefrag=true,TxnModeWriteWithSharedBuffer=false';
@@ -116,7 +116,7 @@ it('a warning of etcdctl names both ends of the connection, if there was one', (
   expect(stderr).toMatch(/"Peer\{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>\}".*latest balancer error: connection error/);
 });
 
-const migrate = (lab: ShellLab, to: string, dir = 'default.etcd'): string =>
+const migrate = (lab: ShellFixture, to: string, dir = 'default.etcd'): string =>
   lab.line(`etcdutl migrate --data-dir ${dir} --target-version ${to}`).stderr;
 
 it('migrate takes a stopped member back by force, or once a snapshot covers the entries of 3.6', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
 /** A machine whose ports are free: the run's own member was killed. */
-function freeLab(options: ConstructorParameters<typeof ShellLab>[0] = {}): ShellLab {
-  const lab = new ShellLab({ nodes: 1, ...options });
+function freeLab(options: ConstructorParameters<typeof ShellFixture>[0] = {}): ShellFixture {
+  const lab = new ShellFixture({ nodes: 1, ...options });
   lab.line('play kill all; play wipe all');
   return lab;
 }
@@ -66,7 +66,7 @@ describe('etcd in a shell', () => {
     lab.line(`${member(2)} --heartbeat-interval 200 --election-timeout 2000 >> infra2.log 2>&1 &`);
     lab.pass(3000);
     expect(lab.line('ETCDCTL_ENDPOINTS=127.0.0.1:22379 etcdctl get k --print-value-only').stdout).toBe('w\n');
-    expect(lab.world.core.slots.find((s) => s.name === 'infra2')?.config).toMatchObject({
+    expect(lab.sim.core.slots.find((s) => s.name === 'infra2')?.config).toMatchObject({
       heartbeatMicros: 200_000,
       electionMicros: 2_000_000,
     });
@@ -84,7 +84,7 @@ describe('etcd in a shell', () => {
   });
 
   it('says who has its ports, in etcd’s words and ours', () => {
-    const lab = new ShellLab({ nodes: 3 });
+    const lab = new ShellFixture({ nodes: 3 });
     const { stderr, code } = lab.line('etcd');
     expect(code).toBe(1);
     expect(stderr).toContain('"level":"fatal"');
@@ -106,7 +106,7 @@ describe('etcd in a shell', () => {
   });
 
   it('nohup lets it write nohup.out', () => {
-    const lab = new ShellLab({ nodes: 1 }, {}, 100);
+    const lab = new ShellFixture({ nodes: 1 }, {}, 100);
     lab.line('play kill all');
     lab.line('nohup ./etcd --data-dir ./data.etcd/ --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://0.0.0.0:2379 &');
     lab.pass(2000);
@@ -141,7 +141,7 @@ describe('etcd in a shell', () => {
       const lab = freeLab();
       lab.begin(line, undefined);
       lab.pass(2000);
-      return lab.world.traceHash().hash;
+      return lab.sim.traceHash().hash;
     });
     expect(runs[0]).toBe(runs[1]);
   });
@@ -253,7 +253,7 @@ describe('the command line of etcd', () => {
   ])('a member is started by %s', (_, line, config) => {
     const { run, printed } = lab.begin(line, undefined);
     lab.pass(500);
-    expect(lab.world.core.slots.find((s) => s.config.name === config.name && s.life === 'up')?.config).toMatchObject(config);
+    expect(lab.sim.core.slots.find((s) => s.config.name === config.name && s.life === 'up')?.config).toMatchObject(config);
     if (config.name === 'c1') expect(printed().stderr).toContain('# etcd knows no bogus in a configuration file');
     if (config.name === 'i1') expect(printed().stderr).toContain('# --logger: accepted');
     lab.session.signal(run, 'INT');
@@ -262,7 +262,7 @@ describe('the command line of etcd', () => {
 });
 
 describe('the votes in a log', () => {
-  const votes = (options: ConstructorParameters<typeof ShellLab>[0]): readonly string[] => {
+  const votes = (options: ConstructorParameters<typeof ShellFixture>[0]): readonly string[] => {
     const lab = freeLab(options);
     lab.line('etcd 2> log &');
     lab.pass(3000);

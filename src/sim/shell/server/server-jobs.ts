@@ -13,7 +13,7 @@ import type { LogStyle, ServerLine } from '#terminal/etcd-flags/start.ts';
 import type { Pipe } from '#terminal/shell/pipe.ts';
 import { readLine, WriteFailed, type Sink, type Streams } from '#terminal/shell/streams.ts';
 import type { Task, TaskGroup } from '#terminal/shell/task.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { NO_NODE } from '#base/brand.ts';
 import { concatBytes, utf8, type Bytes } from '#base/bytes.ts';
 import { newestRelease } from '#sim/state/releases.ts';
@@ -22,11 +22,11 @@ import { checkCommand } from '#sim/world/apply-command.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { launchFlagsSchema } from '#sim/run/launch-schema.ts';
 import { dataDirectory, filesOf } from '#sim/files/member-files.ts';
-import { isBegun, type Slot } from '#sim/state/slot.ts';
+import { isBegun, type SimMember } from '#sim/state/slot.ts';
 import { joined, joinFailure, joinWords, searchRecords, wordOf, type Search } from '#sim/shell/server/discovery.ts';
 import { logText, serverLine, type LogForm } from '#sim/shell/server/server-log.ts';
 import { isRunning } from '#sim/state/world-core.ts';
-import type { World } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/world/world.ts';
 import { defaultClusterError, toleratedNote } from '#terminal/etcd-flags/tolerated.ts';
 import { clientPortsClosed, greeting, memberStopped, runningLine } from '#sim/shell/server/process-lines.ts';
 
@@ -52,7 +52,7 @@ type RunBeside = (argv: readonly string[], group: TaskGroup) => Pipe;
 
 /** Mutable; owned by a shell session. */
 export class ServerJobs {
-  readonly #world: () => World;
+  readonly #sim: () => Simulator;
   readonly #write: Write;
   readonly #beside: RunBeside;
   readonly #attached = new Map<number, Attached>();
@@ -62,8 +62,8 @@ export class ServerJobs {
   #starting = 0;
   #early: { readonly actor: number; readonly trace: Bytes }[] = [];
 
-  constructor(world: () => World, write: Write, beside: RunBeside) {
-    this.#world = world;
+  constructor(sim: () => Simulator, write: Write, beside: RunBeside) {
+    this.#sim = sim;
     this.#write = write;
     this.#beside = beside;
   }
@@ -85,14 +85,14 @@ export class ServerJobs {
     const { outcome } = start;
     if (outcome.type === 'problem') {
       const { kind, message } = outcome.problem;
-      if (kind !== 'conflict' && newestRelease(this.#world().core) !== '3.4.23') yield* this.#log(streams, runningLine(command.args));
+      if (kind !== 'conflict' && newestRelease(this.#sim().core) !== '3.4.23') yield* this.#log(streams, runningLine(command.args));
       return yield* this.#refuse(streams, kind, message);
     }
     const given = outcome.flags;
     const isKnown = this.#isKnown(given);
     const tolerated = isKnown || outcome.discovery !== undefined ? undefined : defaultClusterError(given);
     if (tolerated !== undefined) yield* this.#say(streams, `# ${toleratedNote(tolerated)}`);
-    yield* this.#log(streams, ...greeting(command, given, newestRelease(this.#world().core), isKnown));
+    yield* this.#log(streams, ...greeting(command, given, newestRelease(this.#sim().core), isKnown));
     const flags = outcome.discovery === undefined ? given : yield* this.#discover(streams, given, outcome.discovery, group);
     if (typeof flags === 'number') return flags;
     const shape = v.safeParse(launchFlagsSchema, flags);
@@ -101,7 +101,7 @@ export class ServerJobs {
       yield* this.#say(streams, `etcd: --${flagOf(issue)}: ${issue.message}\n`);
       return 1;
     }
-    const unreadable = portProblem(this.#world().core, flags);
+    const unreadable = portProblem(this.#sim().core, flags);
     if (unreadable !== undefined) return yield* this.#refusePort(streams, unreadable);
     const begun = yield* this.#begin(flags);
     if (typeof begun === 'string') return yield* this.#refuseStart(streams, flags, begun);
@@ -118,7 +118,7 @@ export class ServerJobs {
     }
     const search =
       discovery.type === 'srv'
-        ? searchRecords(flags, discovery, this.#world().core.files)
+        ? searchRecords(flags, discovery, this.#sim().core.files)
         : yield* this.#join(streams, flags, discovery, group);
     if (typeof search === 'number') return search;
     for (const line of search.lines) yield* this.#log(streams, line);
@@ -140,20 +140,20 @@ export class ServerJobs {
   }
 
   #isKnown({ name, dataDir = `${name}.etcd` }: LaunchFlags): boolean {
-    const { slots, files } = this.#world().core;
+    const { slots, files } = this.#sim().core;
     const directory = dataDirectory(dataDir);
     return slots.some((slot) => slot.directories.includes(directory) && isBegun(slot)) || filesOf(files, directory) !== undefined;
   }
 
   /** Has the world start it. A text says why it does not. */
-  *#begin(flags: LaunchFlags): Task<Slot | string, JobWait> {
-    const { core } = this.#world();
+  *#begin(flags: LaunchFlags): Task<SimMember | string, JobWait> {
+    const { core } = this.#sim();
     const directory = dataDirectory(flags.dataDir ?? `${flags.name}.etcd`);
     const before = core.starts;
     this.#starting++;
     try {
       const command = { type: 'launch', flags } as const;
-      const result = this.#world().submit(command);
+      const result = this.#sim().submit(command);
       if (result.type === 'error') return result.message;
       yield { type: 'host', wait: { type: 'applied' } };
       const slot = core.slots.find((s) => s.directories.includes(directory) && s.config.name === flags.name);
@@ -169,16 +169,16 @@ export class ServerJobs {
   }
 
   /** Prints a member's log until its process ends. */
-  *#stay(slot: Slot, streams: Streams, group: TaskGroup): Task<number, JobWait> {
+  *#stay(slot: SimMember, streams: Streams, group: TaskGroup): Task<number, JobWait> {
     const attached = this.#attached.get(slot.actor);
     if (attached === undefined) return 1;
     const process = `etcd ${slot.name} ${slot.incarnation}`;
     group.processes.set(process, (signal) => {
       attached.signal ??= signal;
-      this.#world().submit({ type: 'kill', nodes: [slot.name], powerLoss: false, ...(signal === 'KILL' ? {} : { term: true }) });
+      this.#sim().submit({ type: 'kill', nodes: [slot.name], powerLoss: false, ...(signal === 'KILL' ? {} : { term: true }) });
     });
     // In a new world it is no more.
-    const isHere = (): boolean => this.#world().core.slots[slot.actor - 1] === slot;
+    const isHere = (): boolean => this.#sim().core.slots[slot.actor - 1] === slot;
     const isOver = (): boolean => !isRunning(slot) || slot.incarnation !== attached.incarnation || !isHere();
     const isAsked = (): boolean => attached.signal !== undefined && attached.signal !== 'KILL' && !attached.isTold;
     const isReady = (): boolean => attached.blocks.length > 0 || isAsked() || isOver();
@@ -197,7 +197,7 @@ export class ServerJobs {
   }
 
   /** What a process says when it is asked to end. */
-  *#tellEnd(slot: Slot, attached: Attached, streams: Streams): Task<void, JobWait> {
+  *#tellEnd(slot: SimMember, attached: Attached, streams: Streams): Task<void, JobWait> {
     attached.isTold = true;
     const signal = SIGNAL_NAMES[attached.signal ?? 'TERM'];
     yield* this.#log(streams, { level: 'info', message: 'received signal; shutting down', fields: { signal } });
@@ -206,12 +206,12 @@ export class ServerJobs {
   }
 
   /** The time of day as the member's machine tells it. */
-  #formOf({ clock, config }: Slot): LogForm {
-    const { epochMillis } = this.#world().options;
+  #formOf({ clock, config }: SimMember): LogForm {
+    const { epochMillis } = this.#sim().options;
     return { profile: config.profile, epochMillis: epochMillis + Math.floor(clock.offset / 1000) };
   }
 
-  #takeLog(slot: Slot, attached: Attached, streams: Streams): string {
+  #takeLog(slot: SimMember, attached: Attached, streams: Streams): string {
     const block = concatBytes(attached.blocks);
     attached.blocks = [];
     attached.bytes = 0;
@@ -222,7 +222,7 @@ export class ServerJobs {
    * Its last lines and its exit code. Somebody else's kill is a SIGKILL; a member that was removed ends well, one that
    * cannot go on with 1.
    */
-  *#farewell(slot: Slot, { signal }: Attached, streams: Streams, group: TaskGroup): Task<number, JobWait> {
+  *#farewell(slot: SimMember, { signal }: Attached, streams: Streams, group: TaskGroup): Task<number, JobWait> {
     if (signal === undefined) {
       if (slot.life === 'dead' && slot.ended === 'removed') return 0;
       return slot.life === 'crashed' ? 1 : SIGNAL_CODES.KILL;
@@ -267,7 +267,7 @@ export class ServerJobs {
 
   *#refuse(streams: Streams, kind: ServerProblem['kind'], error: string): Task<number, JobWait> {
     const fields = { error };
-    const is34 = newestRelease(this.#world().core) === '3.4.23';
+    const is34 = newestRelease(this.#sim().core) === '3.4.23';
     if (kind === 'conflict')
       yield* this.#log(
         streams,
@@ -291,9 +291,9 @@ export class ServerJobs {
   }
 
   #log(streams: Streams, ...lines: readonly ServerLine[]): Task<void, JobWait> {
-    const world = this.#world();
-    const form = { ...world.options, ...this.#styles.get(streams) };
-    return this.#writeLog(streams, lines.map((line) => serverLine(form, world.now, line)).join(''));
+    const sim = this.#sim();
+    const form = { ...sim.options, ...this.#styles.get(streams) };
+    return this.#writeLog(streams, lines.map((line) => serverLine(form, sim.now, line)).join(''));
   }
 
   /** To each of `--log-outputs`. Where a file cannot be written, stderr takes its place. */
@@ -329,7 +329,7 @@ function keep(attached: Attached, block: Bytes): void {
   while (attached.bytes > LOG_BYTES_MAX && attached.blocks.length > 1) attached.bytes -= attached.blocks.shift()?.length ?? 0;
 }
 
-const whoIs = (member: Pick<LaunchFlags, 'name' | 'dataDir' | 'peerUrls' | 'clientUrls'>): Readonly<Record<string, Plain>> => ({
+const whoIs = (member: Pick<LaunchFlags, 'name' | 'dataDir' | 'peerUrls' | 'clientUrls'>): Readonly<Record<string, Serializable>> => ({
   name: member.name,
   'data-dir': member.dataDir ?? '',
   'advertise-peer-urls': member.peerUrls ?? [],

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 
 import { simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { playUntil } from '#sim/hosts/player.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
 import { logText } from '#sim/shell/server/server-log.ts';
 import { REFERENCE_3_4, REFERENCE_3_5 } from '#sim/testing/reference-log.ts';
-import { World } from '#sim/world/world.ts';
+import { Simulator } from '#sim/world/world.ts';
 
 const at = (ms: number, command: TimedCommand['command']): TimedCommand => ({ at: ms * 1000, command });
 const ENDPOINTS = '127.0.0.1:2379,127.0.0.1:2479,127.0.0.1:2579';
@@ -27,12 +27,12 @@ function kindsOf(options: Partial<RunOptions>, commands: readonly TimedCommand[]
   const spec = { ...newRunSpec(7, run), commands: [...commands].sort((a, b) => a.at - b.at) };
   let text = '';
   const form = { ...run, profile: '3.5' as const };
-  const world = World.begin({
+  const sim = Simulator.begin({
     spec,
     programs: PROGRAMS,
     sink: { block: (bytes: Uint8Array) => (text += logText(form, bytes, 0x47a42fb96a975854n as never)) }, // whose lines they are does not matter here
   });
-  playUntil(world, createEtcdHost(), simTime(seconds * 1_000_000));
+  advanceTo(sim, createEtcdHost(), simTime(seconds * 1_000_000));
   return new Set(text.split('\n').flatMap((line) => (line === '' ? [] : [kindOf(line, run.profile)])));
 }
 

@@ -10,7 +10,7 @@ import type { NodeId } from '#base/brand.ts';
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { civilDate } from '#base/calendar.ts';
 import { isFrom } from '#base/profile.ts';
-import { decodePlain, isPlainRecord, type Plain } from '#base/plain.ts';
+import { decodePlain, isPlainRecord, type Serializable } from '#base/plain.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import { logLine } from '#etcd/raft/text/log-text.ts';
@@ -25,7 +25,7 @@ interface Entry {
   /** `raft` for the core's lines. */
   readonly logger: string;
   readonly message: string;
-  readonly fields: Readonly<Record<string, Plain>>;
+  readonly fields: Readonly<Record<string, Serializable>>;
 }
 
 /** A line that no member wrote. @param at virtual µs */
@@ -103,14 +103,14 @@ function lineOf({ profile, epochMillis, level: least = 'info', format }: LogForm
 const LETTERS: Readonly<Record<string, string>> = { info: 'I', warn: 'W', error: 'E', fatal: 'C' };
 
 /** A member's ids are texts in its fields; a number that JSON cannot hold is written whole. */
-function jsonOf(value: Plain): string {
+function jsonOf(value: Serializable): string {
   if (value === null || value === undefined) return 'null';
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value !== 'object') return String(value);
   if (value instanceof Uint8Array) return JSON.stringify(toHex(value));
-  if (Array.isArray(value)) return `[${value.map((item: Plain) => jsonOf(item)).join(',')}]`;
+  if (Array.isArray(value)) return `[${value.map((item: Serializable) => jsonOf(item)).join(',')}]`;
   return `{${Object.entries(value)
-    .map(([name, item]: readonly [string, Plain]) => `${JSON.stringify(name)}:${jsonOf(item)}`)
+    .map(([name, item]: readonly [string, Serializable]) => `${JSON.stringify(name)}:${jsonOf(item)}`)
     .join(',')}}`;
 }
 

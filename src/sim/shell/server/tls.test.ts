@@ -1,13 +1,13 @@
 /** TLS as people meet it: texts are those of etcd 3.5.16, its etcdctl and curl 7.88 with the same files. */
 
 import { describe, expect, it } from 'vitest';
-import { ShellLab } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-lab.ts';
 
 const HTTPS = '--listen-client-urls=https://127.0.0.1:2379 --advertise-client-urls=https://127.0.0.1:2379';
 
 /** One member, started with these flags in a folder with certificates. */
-function secureLab(flags: string, options: ConstructorParameters<typeof ShellLab>[0] = {}, urls = HTTPS): ShellLab {
-  const lab = new ShellLab({ nodes: 1, ...options });
+function secureLab(flags: string, options: ConstructorParameters<typeof ShellFixture>[0] = {}, urls = HTTPS): ShellFixture {
+  const lab = new ShellFixture({ nodes: 1, ...options });
   lab.line('play kill all; play wipe all');
   lab.line(
     'play certs server client root; play certs named --hosts etcd.example.com,10.0.0.1; play certs dns --hosts a.example.com,b.example.com',
@@ -22,7 +22,7 @@ const CERT = '--cert-file=server.pem --key-file=server-key.pem';
 const ctl = 'etcdctl --endpoints=https://127.0.0.1:2379';
 
 /** What the client's log says of the last connection. */
-function reason(lab: ShellLab, line: string): string {
+function reason(lab: ShellFixture, line: string): string {
   const { stderr } = lab.line(`${line} --command-timeout=1s`);
   const [first = '{}'] = stderr.split('\n');
   const { error = '' } = JSON.parse(first) as { readonly error?: string };
@@ -195,7 +195,7 @@ describe('certificates of clients', () => {
 });
 
 describe('what etcd refuses to start with', () => {
-  const lab = new ShellLab({ nodes: 1 });
+  const lab = new ShellFixture({ nodes: 1 });
   lab.line('play kill all; play wipe all; play certs');
   const PEER =
     '--listen-peer-urls=https://127.0.0.1:2380 --initial-advertise-peer-urls=https://127.0.0.1:2380 --initial-cluster=default=https://127.0.0.1:2380';
@@ -240,7 +240,7 @@ describe('certificates that etcd makes itself', () => {
 
 describe('where nobody speaks TLS', () => {
   it('certificates that are there are used, and those of a runbook passed over', () => {
-    const lab = new ShellLab({ nodes: 1 });
+    const lab = new ShellFixture({ nodes: 1 });
     lab.line('play certs');
     expect(reason(lab, `${ctl} --cacert=ca.pem get a`)).toBe('transport: authentication handshake failed: EOF');
     expect(lab.line(`${ctl} --cacert=/etc/kubernetes/pki/etcd/ca.crt put a 1`)).toMatchObject({
@@ -271,8 +271,8 @@ describe('members among themselves', () => {
     `etcd --name m${i} --listen-client-urls http://127.0.0.1:${i}2379 --advertise-client-urls http://127.0.0.1:${i}2379 ` +
     `--listen-peer-urls https://127.0.0.1:${i}2380 --initial-advertise-peer-urls https://127.0.0.1:${i}2380 --initial-cluster ${CLUSTER} ` +
     `--peer-cert-file=${certificate}.pem --peer-key-file=${certificate}-key.pem --peer-trusted-ca-file=ca.pem --peer-client-cert-auth ${more} 2>m${i}.log &`;
-  const begin = (certificates: readonly string[]): ShellLab => {
-    const lab = new ShellLab({ nodes: 1 });
+  const begin = (certificates: readonly string[]): ShellFixture => {
+    const lab = new ShellFixture({ nodes: 1 });
     lab.line('play kill all; play wipe all; play certs peer; play certs short --days 1; play certs stranger --ca other');
     lab.line('play certs named --hosts etcd.example.com,10.0.0.1');
     certificates.forEach((certificate, i) => lab.line(member(i + 1, certificate)));

@@ -29,8 +29,8 @@ import {
   flagBool,
   flagString,
   must,
-  type Answer,
-  type Ask,
+  type IoResult,
+  type IoRequest,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
@@ -74,7 +74,7 @@ function* authStatus(ctx: ScriptContext): Script {
 }
 
 /** A new password: asked for twice, or with --interactive=false read from one line. */
-function* readPassword(ctx: ScriptContext, name: string): Generator<Ask, string, Answer> {
+function* readPassword(ctx: ScriptContext, name: string): Generator<IoRequest, string, IoResult> {
   if (!flagBool(ctx, 'interactive')) {
     const line = yield { type: 'line' };
     return line.type === 'line' ? textOfBytes(line.data) : '';

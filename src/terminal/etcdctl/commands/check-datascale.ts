@@ -9,20 +9,20 @@ import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import { endBar, showBar } from '#terminal/etcdctl/output/progress-bar.ts';
 import {
-  become,
+  enterPhase,
   errorText,
   exit,
   Exit,
   fail,
   flagString,
   must,
-  type Answer,
-  type Ask,
+  type IoResult,
+  type IoRequest,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
 import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 
 interface Scale {
   readonly keys: number;
@@ -57,7 +57,7 @@ type Writing = {
 const scaleOf = (ctx: ScriptContext): Scale => SCALES[loadName(ctx)] ?? { keys: 0, clients: 0 };
 
 /** What a member says of its process's memory, bytes. */
-function* memoryOf(ctx: ScriptContext): Generator<Ask, number, Answer> {
+function* memoryOf(ctx: ScriptContext): Generator<IoRequest, number, IoResult> {
   const endpoint = (ctx.endpoints[0] ?? '').replace(/^[a-z]+:\/\//, '');
   const headers = [['Host', endpoint] as const];
   ctx.request(METRICS_REQUEST, {
@@ -93,7 +93,7 @@ export function* datascale(ctx: ScriptContext): Script {
   ctx.stdout(`Start data scale check for work load [${keys} key-value pairs, 1024 bytes per key-value, ${clients} concurrent clients].\n`);
   showBar(ctx, 0, keys, 0);
   ctx.timer(BAR_TIMER, BAR_MICROS);
-  return become('check datascale run', sendDue(ctx, { sent: 0, done: 0, ticks: 0, before, errors: {} }));
+  return enterPhase('check datascale run', sendDue(ctx, { sent: 0, done: 0, ticks: 0, before, errors: {} }));
 }
 
 /** Every client writes one key after the other. */
@@ -108,7 +108,7 @@ function sendDue(ctx: ScriptContext, data: Writing): Writing {
   return { ...data, sent };
 }
 
-export function* datascaleRun(ctx: ScriptContext, plain: Plain): Script {
+export function* datascaleRun(ctx: ScriptContext, plain: Serializable): Script {
   const data = plain as Writing; // only datascale and this phase enter it
   const { keys } = scaleOf(ctx);
   const event = yield { type: 'next', lines: false };
@@ -125,7 +125,7 @@ export function* datascaleRun(ctx: ScriptContext, plain: Plain): Script {
     const errors = text === '' ? data.errors : { ...data.errors, [text]: (data.errors[text] ?? 0) + 1 };
     next = sendDue(ctx, { ...data, done: data.done + 1, errors });
   }
-  if (next.done < keys) return become('check datascale run', next);
+  if (next.done < keys) return enterPhase('check datascale run', next);
   ctx.cancelTimer(BAR_TIMER);
   showBar(ctx, keys, keys, (next.ticks * BAR_MICROS) / MICROS);
   endBar(ctx);

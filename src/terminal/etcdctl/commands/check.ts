@@ -6,13 +6,13 @@
 import { CompactionRequest, DefragmentRequest, DeleteRangeRequest, PutRequest, RangeRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { utf8 } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import { endBar, showBar } from '#terminal/etcdctl/output/progress-bar.ts';
 import {
-  become,
+  enterPhase,
   errorText,
   exit,
   Exit,
@@ -20,9 +20,9 @@ import {
   flagBool,
   flagString,
   must,
-  type Answer,
-  type Ask,
-  type Outcome,
+  type IoResult,
+  type IoRequest,
+  type PhaseResult,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
@@ -89,7 +89,16 @@ export function* perf(ctx: ScriptContext): Script {
     fail(Exit.InvalidInput, `prefix ${goQuote(prefix)} has keys. Delete with etcdctl del --prefix ${prefix} first.`);
   ctx.timer(TICK_TIMER, 1e6 / TICKS_PER_SECOND);
   showBar(ctx, 0, SECONDS);
-  return become('check perf run', { tick: 0, sent: 0, inFlight: 0, done: 0, sum: 0, squares: 0, slowest: 0, errors: {} } satisfies Measure);
+  return enterPhase('check perf run', {
+    tick: 0,
+    sent: 0,
+    inFlight: 0,
+    done: 0,
+    sum: 0,
+    squares: 0,
+    slowest: 0,
+    errors: {},
+  } satisfies Measure);
 }
 
 /** The nth put; its key is new. */
@@ -105,7 +114,7 @@ function sendDue(ctx: ScriptContext, m: Measure): Measure {
   return due <= 0 ? m : { ...m, sent: m.sent + due, inFlight: m.inFlight + due };
 }
 
-function tookOne(m: Measure, event: Extract<Answer, { readonly type: 'called' }>): Measure {
+function tookOne(m: Measure, event: Extract<IoResult, { readonly type: 'called' }>): Measure {
   const { error, tookMicros } = event.answer;
   if (error !== undefined) {
     const text = errorText(error);
@@ -122,7 +131,7 @@ function tookOne(m: Measure, event: Extract<Answer, { readonly type: 'called' }>
   };
 }
 
-export function* perfRun(ctx: ScriptContext, data: Plain): Script {
+export function* perfRun(ctx: ScriptContext, data: Serializable): Script {
   const before = data as Measure; // only perf and this phase enter it
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') return exit(event.signal === 'INT' ? 130 : 143);
@@ -134,14 +143,14 @@ export function* perfRun(ctx: ScriptContext, data: Plain): Script {
     if (m.tick % TICKS_PER_SECOND === 0) showBar(ctx, m.tick / TICKS_PER_SECOND, SECONDS);
   }
   m = sendDue(ctx, m);
-  if (m.tick < SECONDS * TICKS_PER_SECOND || m.inFlight > 0) return become('check perf run', m);
+  if (m.tick < SECONDS * TICKS_PER_SECOND || m.inFlight > 0) return enterPhase('check perf run', m);
   endBar(ctx);
   yield* cleanUp(ctx);
   return verdict(ctx, m);
 }
 
 /** Deletes what was written and, if wished, gives its space back. */
-export function* cleanUp(ctx: ScriptContext): Generator<Ask, void, Answer> {
+export function* cleanUp(ctx: ScriptContext): Generator<IoRequest, void, IoResult> {
   const key = utf8(flagString(ctx, 'prefix'));
   const deleted = yield* must(KVService.DeleteRange, DeleteRangeRequest.create({ key, rangeEnd: prefixEnd(key) }));
   const revision = deleted.header?.revision ?? 0n;
@@ -158,7 +167,7 @@ export function* cleanUp(ctx: ScriptContext): Generator<Ask, void, Answer> {
   }
 }
 
-function verdict(ctx: ScriptContext, m: Measure): Outcome {
+function verdict(ctx: ScriptContext, m: Measure): PhaseResult {
   const rate = m.done / SECONDS;
   const mean = m.done === 0 ? 0 : m.sum / m.done;
   const stddev = m.done === 0 ? 0 : Math.sqrt(Math.max(0, m.squares / m.done - mean * mean));

@@ -29,15 +29,15 @@ import {
   fail,
   flagBool,
   flagInt,
-  type Answer,
-  type Ask,
+  type IoResult,
+  type IoRequest,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
 import { table } from '#terminal/etcdctl/output/table.ts';
 
 /** The given endpoints, or with --cluster the client URLs of all members. */
-export function* targets(ctx: ScriptContext): Generator<Ask, readonly string[], Answer> {
+export function* targets(ctx: ScriptContext): Generator<IoRequest, readonly string[], IoResult> {
   if (!flagBool(ctx, 'cluster')) return ctx.endpoints;
   const result = yield* call(ClusterService.MemberList, MemberListRequest.create({ linearizable: ctx.start.profile !== '3.4.23' }));
   if (!result.ok) return fail(Exit.Error, `failed to fetch endpoints from etcd cluster member list: ${errorText(result.error)}`);
@@ -80,7 +80,7 @@ function* health(ctx: ScriptContext): Script {
 }
 
 /** Why 3.5 takes a member that answers for unhealthy; '' if it does not. Who may not see the alarms is told of none. */
-function* activeAlarms(endpoint: string): Generator<Ask, string, Answer> {
+function* activeAlarms(endpoint: string): Generator<IoRequest, string, IoResult> {
   const request = AlarmRequest.create({ action: AlarmRequest_AlarmAction.GET, alarm: AlarmType.NONE });
   const result = yield* call(MaintenanceService.Alarm, request, endpoint);
   if (!result.ok) return 'Unable to fetch the alarm list';

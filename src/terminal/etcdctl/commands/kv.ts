@@ -1,7 +1,7 @@
 /** etcdctl put, get, del, compaction. */
 
 import type { Bytes } from '#base/bytes.ts';
-import { isFrom, type Profile } from '#base/profile.ts';
+import { isFrom, type EtcdVersion } from '#base/profile.ts';
 import { CompactionRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
@@ -56,7 +56,7 @@ function* compaction(ctx: ScriptContext): Script {
   return exit();
 }
 
-export const kvCommands = (profile: Profile): readonly Command[] => [
+export const kvCommands = (profile: EtcdVersion): readonly Command[] => [
   {
     name: 'get',
     use: '<key> [range_end]',

@@ -29,8 +29,8 @@ import {
 } from '#terminal/etcdctl/output/display.ts';
 import { parseGoInt } from '#terminal/etcdctl/flags.ts';
 import { jsonObject, leaseHex } from '#terminal/etcdctl/output/go-text.ts';
-import { become, call, errorText, exit, Exit, fail, flagBool, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
-import type { Plain } from '#base/plain.ts';
+import { enterPhase, call, errorText, exit, Exit, fail, flagBool, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import type { Serializable } from '#base/plain.ts';
 
 /** The one argument of a command as a lease id. */
 function leaseArgument(ctx: ScriptContext, missing: string): bigint {
@@ -147,13 +147,13 @@ function* keepAlive(ctx: ScriptContext): Script {
   yield* loginAgain(ctx);
   ctx.open(STREAM, LeaseService.LeaseKeepAlive.path, renew);
   if (renew.length === 0) ctx.send(STREAM, renew); // no lease: an empty message, which does not open a stream by itself
-  return become('lease keep-alive wait', { id });
+  return enterPhase('lease keep-alive wait', { id });
 }
 
 /** One event of a running keep-alive, then again. */
-function* keepAliveWait(ctx: ScriptContext, data: Plain): Script {
+function* keepAliveWait(ctx: ScriptContext, data: Serializable): Script {
   const id = typeof data === 'object' && data !== null && 'id' in data && typeof data.id === 'bigint' ? data.id : 0n;
-  const again = become('lease keep-alive wait', data);
+  const again = enterPhase('lease keep-alive wait', data);
   const renew = LeaseKeepAliveRequest.encode({ ID: id }).finish();
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') return exit(event.signal === 'INT' ? 130 : 143);

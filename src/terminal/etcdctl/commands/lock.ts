@@ -1,7 +1,7 @@
 /** etcdctl lock and elect. */
 
 import { bytesOfText, textOfBytes, type Bytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { RangeRequest, WatchCreateRequest, WatchRequest, type RangeResponse } from '#etcd/api/gen/rpc.ts';
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import { childError } from '#terminal/etcdctl/connection/child-end.ts';
@@ -10,14 +10,14 @@ import { loginAgain } from '#terminal/etcdctl/connection/connect.ts';
 import { printRange } from '#terminal/etcdctl/output/kv-print.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import {
-  become,
+  enterPhase,
   exit,
   Exit,
   fail,
   flagBool,
   flagInt,
   must,
-  type Outcome,
+  type PhaseResult,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
@@ -44,7 +44,7 @@ function* lock(ctx: ScriptContext): Script {
   if (name === undefined) return fail(Exit.BadArgs, 'lock takes a lock name argument and an optional command to execute');
   // A lock that is held for a short command is given back before its session has logged in.
   const lease = yield* openSession(ctx, flagInt(ctx, 'ttl'), ctx.args.length > 1);
-  return become('lock wait', yield* makeClaim(name, lease, new Uint8Array(0)));
+  return enterPhase('lock wait', yield* makeClaim(name, lease, new Uint8Array(0)));
 }
 
 function* elect(ctx: ScriptContext): Script {
@@ -57,19 +57,19 @@ function* elect(ctx: ScriptContext): Script {
   const lease = yield* openSession(ctx, ELECT_TTL);
   if (listen) {
     yield* loginAgain(ctx); // for the stream of the watch
-    return become('elect observe', { prefix: bytesOfText(`${name}/`), seen: 0n, watching: false, lease } satisfies Observation);
+    return enterPhase('elect observe', { prefix: bytesOfText(`${name}/`), seen: 0n, watching: false, lease } satisfies Observation);
   }
-  return become('lock wait', yield* makeClaim(name, lease, bytesOfText(proposal ?? '')));
+  return enterPhase('lock wait', yield* makeClaim(name, lease, bytesOfText(proposal ?? '')));
 }
 
 /** Looks whether it is our turn. */
-function* wait(ctx: ScriptContext, data: Plain): Script {
+function* wait(ctx: ScriptContext, data: Serializable): Script {
   const claim = claimOf(data);
-  return become((yield* isOldest(ctx, claim)) ? 'lock acquired' : 'lock queue', claim);
+  return enterPhase((yield* isOldest(ctx, claim)) ? 'lock acquired' : 'lock queue', claim);
 }
 
 /** Waits for the claim before ours to go. */
-function* queue(ctx: ScriptContext, data: Plain): Script {
+function* queue(ctx: ScriptContext, data: Serializable): Script {
   const claim = claimOf(data);
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') {
@@ -77,12 +77,12 @@ function* queue(ctx: ScriptContext, data: Plain): Script {
     return fail(Exit.Error, 'context canceled');
   }
   if (onSessionEvent(ctx, claim.lease, event)) return sessionExpired('');
-  if (!mustLookAgain(event)) return become('lock queue', claim);
+  if (!mustLookAgain(event)) return enterPhase('lock queue', claim);
   ctx.close(WATCH_STREAM);
-  return become('lock wait', claim);
+  return enterPhase('lock wait', claim);
 }
 
-function* acquired(ctx: ScriptContext, data: Plain): Script {
+function* acquired(ctx: ScriptContext, data: Serializable): Script {
   const claim = claimOf(data);
   const r: RangeResponse = yield* must(KVService.Range, RangeRequest.create({ key: claim.key }));
   // Who stands for election does not notice yet that the proposal is gone.
@@ -94,22 +94,22 @@ function* acquired(ctx: ScriptContext, data: Plain): Script {
       ETCD_LOCK_KEY: textOfBytes(claim.key),
       ETCD_LOCK_REV: String(r.header?.revision ?? 0n),
     });
-    return become('lock run', { claim, signalled: false });
+    return enterPhase('lock run', { claim, signalled: false });
   }
   printRange(ctx, r);
-  return become('lock hold', claim);
+  return enterPhase('lock hold', claim);
 }
 
 /**
  * Waits for the command that runs under the lock; the session goes on meanwhile. A Ctrl-C reaches the command too, and
  * it is waited for.
  */
-function* runUnderLock(ctx: ScriptContext, data: Plain): Script {
+function* runUnderLock(ctx: ScriptContext, data: Serializable): Script {
   const { claim, signalled } = data as { readonly claim: Claim; readonly signalled: boolean }; // only `acquired` and this phase enter it
   const event = yield { type: 'next', lines: false };
   if (event.type !== 'child' || event.event.type === 'output') {
     onSessionEvent(ctx, claim.lease, event);
-    return become('lock run', { claim, signalled: signalled || event.type === 'signal' });
+    return enterPhase('lock run', { claim, signalled: signalled || event.type === 'signal' });
   }
   yield* dropClaim(claim);
   const error = childError(ctx.args[1] ?? '', event.event, signalled);
@@ -120,7 +120,7 @@ function* runUnderLock(ctx: ScriptContext, data: Plain): Script {
 }
 
 /** Holds until a signal. */
-function* hold(ctx: ScriptContext, data: Plain): Script {
+function* hold(ctx: ScriptContext, data: Serializable): Script {
   const claim = claimOf(data);
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') {
@@ -128,18 +128,18 @@ function* hold(ctx: ScriptContext, data: Plain): Script {
     return exit();
   }
   if (onSessionEvent(ctx, claim.lease, event)) return sessionExpired('listen' in ctx.flags ? 'elect: ' : '');
-  return become('lock hold', claim);
+  return enterPhase('lock hold', claim);
 }
 
 /** `lease`: who only listens has a session too. */
 type Observation = { readonly prefix: Bytes; readonly seen: bigint; readonly watching: boolean; readonly lease?: bigint };
 
 /** Prints the leader when it changes: the oldest key under the name, looked up again after each change below it. */
-function* observe(ctx: ScriptContext, data: Plain): Script {
+function* observe(ctx: ScriptContext, data: Serializable): Script {
   const o = data as Observation; // only elect and this phase enter it
   const r: RangeResponse = yield* must(KVService.Range, firstUnder(o.prefix));
   const [leader] = r.kvs;
-  const again = (seen: bigint): Outcome => become('elect events', { ...o, seen, watching: true });
+  const again = (seen: bigint): PhaseResult => enterPhase('elect events', { ...o, seen, watching: true });
   if (!o.watching) {
     const value = WatchCreateRequest.create({
       key: o.prefix,
@@ -153,13 +153,13 @@ function* observe(ctx: ScriptContext, data: Plain): Script {
   return again(leader.modRevision);
 }
 
-function* observeEvents(ctx: ScriptContext, data: Plain): Script {
+function* observeEvents(ctx: ScriptContext, data: Serializable): Script {
   const o = data as Observation; // as above
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') return exit();
   if (o.lease !== undefined) onSessionEvent(ctx, o.lease, event);
-  if (event.type === 'timer' || !('stream' in event) || event.stream !== WATCH_STREAM) return become('elect events', o);
-  return become('elect observe', event.type === 'stream-end' ? { ...o, watching: false } : o);
+  if (event.type === 'timer' || !('stream' in event) || event.stream !== WATCH_STREAM) return enterPhase('elect events', o);
+  return enterPhase('elect observe', event.type === 'stream-end' ? { ...o, watching: false } : o);
 }
 
 export const lockCommands: readonly Command[] = [

@@ -24,7 +24,7 @@ import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import type { LoginContext } from '#terminal/etcdctl/connection/run-state.ts';
 import { readOffer } from '#terminal/etcdctl/connection/secure.ts';
 import {
-  become,
+  enterPhase,
   decodeAnswer,
   errorText,
   exit,
@@ -33,13 +33,13 @@ import {
   flagBool,
   flagInt,
   flagString,
-  type Answer,
-  type Ask,
+  type IoResult,
+  type IoRequest,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
 import { bytesOfText, concatBytes, type Bytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { isFrom } from '#base/profile.ts';
 
 const COUNT_TIMER = 1;
@@ -79,7 +79,7 @@ function* patient<Request, Response>(
   method: Method<Request, Response>,
   request: Request,
   side: 'source' | 'destination' = 'source',
-): Generator<Ask, Response, Answer> {
+): Generator<IoRequest, Response, IoResult> {
   ctx.call(1, method.path, method.request.encode(request).finish(), { side, patient: true });
   for (;;) {
     const answer = yield { type: 'called', lane: 1 };
@@ -96,7 +96,7 @@ function printCount(ctx: ScriptContext, total: number): void {
 }
 
 /** The user of the other cluster. */
-function* login(ctx: LoginContext): Generator<Ask, string, Answer> {
+function* login(ctx: LoginContext): Generator<IoRequest, string, IoResult> {
   const user = flagString(ctx, 'dest-user');
   if (user === '') return '';
   const given = flagString(ctx, 'dest-password');
@@ -126,11 +126,11 @@ function* makeMirror(ctx: ScriptContext): Script {
   const from = flagInt(ctx, 'rev');
   if (from > 0n) {
     watchFrom(ctx, { total: 0, revision: from - 1n });
-    return become('make-mirror follow', { total: 0, revision: from - 1n } satisfies Mirror);
+    return enterPhase('make-mirror follow', { total: 0, revision: from - 1n } satisfies Mirror);
   }
   const { header } = yield* patient(ctx, { total: 0 }, KVService.Range, RangeRequest.create({ key: bytesOfText('foo') }));
   const first = prefixOf(ctx).length === 0 ? FROM_FIRST : prefixOf(ctx);
-  return become('make-mirror copy', {
+  return enterPhase('make-mirror copy', {
     total: 0,
     revision: header?.revision ?? 0n,
     kvs: [],
@@ -143,24 +143,24 @@ function* makeMirror(ctx: ScriptContext): Script {
 const isLogin = (ctx: ScriptContext): ctx is LoginContext => 'setDestination' in ctx;
 
 /** One key, or the next read. */
-function* copy(ctx: ScriptContext, plain: Plain): Script {
+function* copy(ctx: ScriptContext, plain: Serializable): Script {
   const data = plain as unknown as Copying; // only this file enters the phase
   const { kvs, at, next: key, revision, more, total } = data;
   const kv = kvs[at];
   if (kv !== undefined) {
     yield* patient(ctx, data, KVService.Put, PutRequest.create({ key: renamed(ctx, kv.key), value: kv.value }), 'destination');
-    return become('make-mirror copy', { ...data, at: at + 1, total: total + 1 } as unknown as Plain); // messages are plain
+    return enterPhase('make-mirror copy', { ...data, at: at + 1, total: total + 1 } as unknown as Serializable); // messages are plain
   }
   if (!more) {
     const mirror: Mirror = { total, revision };
     watchFrom(ctx, mirror);
-    return become('make-mirror follow', mirror);
+    return enterPhase('make-mirror follow', mirror);
   }
   const prefix = prefixOf(ctx);
   const rangeEnd = prefix.length === 0 ? FROM_FIRST : prefixEnd(prefix);
   const answer = yield* patient(ctx, data, KVService.Range, RangeRequest.create({ key, rangeEnd, limit: BATCH, revision }));
   const next = concatBytes([answer.kvs.at(-1)?.key ?? key, FROM_FIRST]);
-  return become('make-mirror copy', { total, revision, kvs: answer.kvs, at: 0, next, more: answer.more } as unknown as Plain); // messages are plain
+  return enterPhase('make-mirror copy', { total, revision, kvs: answer.kvs, at: 0, next, more: answer.more } as unknown as Serializable); // messages are plain
 }
 
 function watchFrom(ctx: ScriptContext, { revision }: Mirror): void {
@@ -181,14 +181,14 @@ function operationOf(ctx: ScriptContext, { type, kv }: Event): RequestOp {
 }
 
 /** Waits for changes and makes them at the destination: what was one transaction is one there. */
-function* follow(ctx: ScriptContext, plain: Plain): Script {
+function* follow(ctx: ScriptContext, plain: Serializable): Script {
   const data = plain as Mirror; // only this file enters the phase
   const event = yield { type: 'next', lines: false };
   if (event.type === 'signal') return exit(event.signal === 'INT' ? 130 : 143);
   if (event.type === 'timer' && event.timer === COUNT_TIMER) printCount(ctx, data.total);
   if (event.type === 'timer' && event.timer === REOPEN_TIMER) watchFrom(ctx, data);
   if (event.type === 'stream-end') ctx.timer(REOPEN_TIMER, REOPEN_MICROS);
-  if (event.type !== 'stream') return become('make-mirror follow', data);
+  if (event.type !== 'stream') return enterPhase('make-mirror follow', data);
   const response = WatchResponse.decode(event.body);
   if (response.compactRevision !== 0n) return fail(Exit.Error, ERRORS.Compacted.message);
   if (response.canceled) return fail(Exit.Error, '<nil>'); // the stream of changes is over, and that is no error to it
@@ -204,7 +204,7 @@ function* follow(ctx: ScriptContext, plain: Plain): Script {
     }
     revision = at;
   }
-  return become('make-mirror follow', { total, revision } satisfies Mirror);
+  return enterPhase('make-mirror follow', { total, revision } satisfies Mirror);
 }
 
 const FLAGS: readonly FlagSpec[] = [
@@ -224,7 +224,7 @@ const LOGIN_FLAGS: readonly FlagSpec[] = [
 ];
 
 /** From 3.6 on. */
-const PACE_FLAGS: readonly FlagSpec[] = [
+const SPEED_FLAGS: readonly FlagSpec[] = [
   { name: 'max-txn-ops', type: 'int', fallback: '128', usage: 'changes in one transaction at the destination' },
   { name: 'rev', type: 'int64', fallback: '0', usage: 'copy changes from this revision on, and not the keys that are there' },
 ];
@@ -235,7 +235,7 @@ export const makeMirrorCommand = (profile: string): Command => ({
   name: 'make-mirror',
   use: '[options] <destination>',
   short: 'Copies keys to another cluster, and keeps the copy up to date',
-  flags: [...FLAGS, ...(isFrom(profile, '3.5') ? LOGIN_FLAGS : []), ...(isFrom(profile, '3.6') ? PACE_FLAGS : [])].toSorted(byName),
+  flags: [...FLAGS, ...(isFrom(profile, '3.5') ? LOGIN_FLAGS : []), ...(isFrom(profile, '3.6') ? SPEED_FLAGS : [])].toSorted(byName),
   run: makeMirror,
   phases: { 'make-mirror copy': copy, 'make-mirror follow': follow },
 });

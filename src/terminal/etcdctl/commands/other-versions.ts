@@ -4,16 +4,16 @@
  */
 
 import { commandAt, type Command } from '#terminal/etcdctl/command.ts';
-import type { Plain } from '#base/plain.ts';
-import { releaseOf, type Profile } from '#base/profile.ts';
+import type { Serializable } from '#base/plain.ts';
+import { releaseOf, type EtcdVersion } from '#base/profile.ts';
 
 /** A program as each release has it. */
-export type Releases = Readonly<Record<Profile, Command>>;
+export type Releases = Readonly<Record<EtcdVersion, Command>>;
 
 const api = (profile: string): string => releaseOf(profile).api;
 
 /** How one gets it. @param move the program that does the same in this release, if there is one */
-const way = (other: Profile, profile: string, move: string | undefined): string =>
+const way = (other: EtcdVersion, profile: string, move: string | undefined): string =>
   move === undefined
     ? `is of etcd ${api(other)}, and this cluster runs ${api(profile)}: \`play new --profile ${other}\` makes one that has it\n`
     : `is of etcd ${api(other)}; in ${api(profile)} it is \`${move}\`\n`;
@@ -25,7 +25,7 @@ const way = (other: Profile, profile: string, move: string | undefined): string 
  */
 export function noteOnCommand(
   releases: Releases,
-  profile: Profile,
+  profile: EtcdVersion,
   words: readonly string[],
   moved: Readonly<Record<string, string>> = {},
 ): string {
@@ -40,17 +40,17 @@ export function noteOnCommand(
 }
 
 /** The same for a flag that the command has elsewhere. @param name without its dashes */
-export function noteOnFlag(releases: Releases, profile: Profile, path: readonly string[], name: string): string {
+export function noteOnFlag(releases: Releases, profile: EtcdVersion, path: readonly string[], name: string): string {
   const other = otherWith(releases, (root) => commandAt(root, path)?.flags.some((flag) => flag.name === name) ?? false);
   return other === undefined ? '' : `note: \`--${name}\` of \`${path.join(' ')}\` ${way(other, profile, undefined)}`;
 }
 
 /** A release with something: the usual one if it can be. */
-const otherWith = (releases: Releases, has: (root: Command) => boolean): Profile | undefined =>
+const otherWith = (releases: Releases, has: (root: Command) => boolean): EtcdVersion | undefined =>
   (['3.5', '3.6', '3.4.23'] as const).find((profile) => has(releases[profile]));
 
 /** The release that a running command was started as. */
-export function startedAs(state: Plain): string {
+export function startedAs(state: Serializable): string {
   const start = typeof state === 'object' && state !== null && 'start' in state ? state.start : undefined;
   return typeof start === 'object' && start !== null && 'profile' in start && typeof start.profile === 'string' ? start.profile : '';
 }

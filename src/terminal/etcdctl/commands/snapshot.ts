@@ -1,13 +1,13 @@
 /** etcdctl snapshot …: a member's backend as a file of the machine. */
 
-import type { Plain } from '#base/plain.ts';
-import { isFrom, type Profile } from '#base/profile.ts';
+import type { Serializable } from '#base/plain.ts';
+import { isFrom, type EtcdVersion } from '#base/profile.ts';
 import { SnapshotRequest, SnapshotResponse } from '#etcd/api/gen/rpc.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
 import { file } from '#terminal/etcdctl/file-ask.ts';
-import { become, errorText, exit, Exit, fail, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import { enterPhase, errorText, exit, Exit, fail, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import { logsSteps } from '#terminal/etcdctl/connection/client-log.ts';
 import { logFetching, logSaved } from '#terminal/etcdctl/output/snapshot-log.ts';
 import { NEWER_RESTORE_FLAGS, RESTORE_FLAGS, restore, status } from '#terminal/etcdctl/output/snapshot-files.ts';
@@ -30,7 +30,7 @@ function* save(ctx: ScriptContext): Script {
   ctx.open(STREAM, MaintenanceService.Snapshot.path, SnapshotRequest.encode(SnapshotRequest.create()).finish());
   // The real one has no limit once it is connected; whether it is cannot be seen here before the first piece.
   ctx.timer(DIAL_TIMER, ctx.timeoutMicros);
-  return become('snapshot save pieces', null);
+  return enterPhase('snapshot save pieces', null);
 }
 
 /** Gives up: the part is taken away. */
@@ -40,7 +40,7 @@ function* abandon(path: string, message: string): Script {
 }
 
 /** Takes one piece to the file, or the end of them. @param told the version that the last piece had */
-function* savePieces(ctx: ScriptContext, told: Plain): Script {
+function* savePieces(ctx: ScriptContext, told: Serializable): Script {
   const path = ctx.args[0] ?? '';
   const part = `${path}.part`;
   const event = yield { type: 'next', lines: false };
@@ -54,9 +54,9 @@ function* savePieces(ctx: ScriptContext, told: Plain): Script {
     const { blob, version } = SnapshotResponse.decode(event.body);
     const written = yield* file({ type: 'write', path: part, data: blob, append: true });
     if (written.type === 'error') return yield* abandon(path, `write ${part}: ${written.message}`);
-    return become('snapshot save pieces', version === '' ? null : version);
+    return enterPhase('snapshot save pieces', version === '' ? null : version);
   }
-  if (event.type !== 'stream-end') return become('snapshot save pieces', told);
+  if (event.type !== 'stream-end') return enterPhase('snapshot save pieces', told);
   if (event.error !== undefined) return yield* abandon(path, errorText(event.error));
   const renamed = yield* file({ type: 'rename', path: part, to: path });
   if (renamed.type === 'error')
@@ -89,7 +89,7 @@ const fileCommands = (newer: boolean): readonly Command[] => [
   { name: 'status', use: '<filename>', short: 'Describes a snapshot file', flags: [], run: newer ? moved('status', status) : status },
 ];
 
-export const snapshotCommand = (profile: Profile): Command => ({
+export const snapshotCommand = (profile: EtcdVersion): Command => ({
   name: 'snapshot',
   use: '<subcommand>',
   short: 'Saves and looks at snapshots of a member',

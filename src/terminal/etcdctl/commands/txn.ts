@@ -6,15 +6,25 @@ import { KVService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import { printTxn } from '#terminal/etcdctl/output/kv-print.ts';
-import { exit, Exit, fail, flagBool, must, type Answer, type Ask, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  exit,
+  Exit,
+  fail,
+  flagBool,
+  must,
+  type IoResult,
+  type IoRequest,
+  type Script,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 import { parseCompare, parseOperation } from '#terminal/etcdctl/txn-parse.ts';
 
 /** Lines up to an empty one; a line that the input ends in is not taken. */
 function* section<T>(
   ctx: ScriptContext,
   prompt: string,
-  parse: (ctx: ScriptContext, line: string) => Generator<Ask, T, Answer>,
-): Generator<Ask, readonly T[], Answer> {
+  parse: (ctx: ScriptContext, line: string) => Generator<IoRequest, T, IoResult>,
+): Generator<IoRequest, readonly T[], IoResult> {
   if (flagBool(ctx, 'interactive')) ctx.stdout(`${prompt}:\n`);
   const items: T[] = [];
   for (;;) {
@@ -27,7 +37,7 @@ function* section<T>(
 }
 
 // eslint-disable-next-line require-yield -- a comparison needs nobody
-function* compareOf(_: ScriptContext, line: string): Generator<Ask, Compare, Answer> {
+function* compareOf(_: ScriptContext, line: string): Generator<IoRequest, Compare, IoResult> {
   return parseCompare(line);
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { bytesOfText, textOfBytes, type Bytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import { WatchCreateRequest, WatchRequest, WatchResponse } from '#etcd/api/gen/rpc.ts';
 import { WatchService } from '#etcd/api/rpc.ts';
 import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
@@ -18,14 +18,14 @@ import { lineWords } from '#terminal/etcdctl/go-scan.ts';
 import { goQuoteBytes } from '#base/text/go-quote.ts';
 import { keyRange, type Flags } from '#terminal/etcdctl/kv-ops.ts';
 import {
-  become,
+  enterPhase,
   errorText,
   exit,
   Exit,
   fail,
   flagBool,
   stop,
-  type Outcome,
+  type PhaseResult,
   type Script,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
@@ -127,7 +127,7 @@ function createRequest(w: Watcher): Bytes {
 function* watch(ctx: ScriptContext): Script {
   if (flagBool(ctx, 'interactive')) {
     yield* connect(ctx);
-    return become('watch events', { watchers: [], inputEnded: false, children: 0 } satisfies WatchData);
+    return enterPhase('watch events', { watchers: [], inputEnded: false, children: 0 } satisfies WatchData);
   }
   const { args, exec, problem } = watchArgs(ctx.args, ctx.dash, ctx.start.env);
   if (problem !== '') fail(Exit.BadArgs, problem);
@@ -136,13 +136,13 @@ function* watch(ctx: ScriptContext): Script {
   yield* connect(ctx);
   yield* loginAgain(ctx);
   ctx.open(STREAM, WatchService.Watch.path, createRequest(watcher));
-  return become('watch events', { watchers: [watcher], inputEnded: true, children: 0 } satisfies WatchData);
+  return enterPhase('watch events', { watchers: [watcher], inputEnded: true, children: 0 } satisfies WatchData);
 }
 
-const again = (data: WatchData): Outcome => become('watch events', data);
+const again = (data: WatchData): PhaseResult => enterPhase('watch events', data);
 
 /** One event of running watches, then again. */
-function* watchEvents(ctx: ScriptContext, plain: Plain): Script {
+function* watchEvents(ctx: ScriptContext, plain: Serializable): Script {
   const data = plain as WatchData; // only this file enters the phase
   const interactive = flagBool(ctx, 'interactive');
   const event = yield { type: 'next', lines: interactive && !data.inputEnded };
@@ -170,7 +170,7 @@ function reopen(ctx: ScriptContext, data: WatchData): void {
   }
 }
 
-function onStreamEnd(ctx: ScriptContext, data: WatchData, error: ApiError | undefined): Outcome {
+function onStreamEnd(ctx: ScriptContext, data: WatchData, error: ApiError | undefined): PhaseResult {
   const lost = error === undefined || (error.code === Code.Unavailable && error.message !== ERRORS.NoLeader.message);
   if (!lost) return canceled(ctx, errorText(error));
   ctx.timer(REOPEN_TIMER, REOPEN_MICROS);
@@ -183,12 +183,12 @@ function canceled(ctx: ScriptContext, reason: string): never {
 }
 
 /** A line of `watch -i`: `watch [flags] key [end] [-- command]`, or `progress`. */
-function onLine(ctx: ScriptContext, data: WatchData, line: string, end: boolean): Outcome {
+function onLine(ctx: ScriptContext, data: WatchData, line: string, end: boolean): PhaseResult {
   // A line that the end of the input cuts short is not looked at.
   if (end) return fail(Exit.InvalidInput, `${ctx.start.profile === '3.4.23' ? 'Error' : 'error'} reading watch request line: EOF`);
   const words = lineWords(line);
   const [name = '', ...rest] = words;
-  const refuse = (problem: string): Outcome => {
+  const refuse = (problem: string): PhaseResult => {
     ctx.stderr(`${problem}\n`);
     return again(data);
   };
@@ -212,7 +212,7 @@ function onLine(ctx: ScriptContext, data: WatchData, line: string, end: boolean)
   return again({ ...data, watchers: [...data.watchers, watcher] });
 }
 
-function onResponse(ctx: ScriptContext, data: WatchData, r: WatchResponse): Outcome {
+function onResponse(ctx: ScriptContext, data: WatchData, r: WatchResponse): PhaseResult {
   if (r.created) {
     // Watches are created in the order of the requests.
     const at = data.watchers.findIndex((w) => w.id === undefined);
@@ -241,10 +241,10 @@ function onResponse(ctx: ScriptContext, data: WatchData, r: WatchResponse): Outc
     ETCD_WATCH_KEY: goQuoteBytes(e.kv?.key ?? new Uint8Array(0)),
     ETCD_WATCH_VALUE: goQuoteBytes(e.kv?.value ?? new Uint8Array(0)),
   }));
-  return become('watch exec', { next, command: watcher.exec, runs } satisfies ExecData);
+  return enterPhase('watch exec', { next, command: watcher.exec, runs } satisfies ExecData);
 }
 
-function onProgress(ctx: ScriptContext, data: WatchData, r: WatchResponse): Outcome {
+function onProgress(ctx: ScriptContext, data: WatchData, r: WatchResponse): PhaseResult {
   const revision = r.header?.revision ?? 0n;
   if (r.watchId !== -1n && !data.watchers.some((w) => w.id === r.watchId)) return again(data);
   // What concerns the whole stream is told by each of its watches.
@@ -256,7 +256,7 @@ function onProgress(ctx: ScriptContext, data: WatchData, r: WatchResponse): Outc
   return again({ ...data, watchers: reached });
 }
 
-function onCanceled(ctx: ScriptContext, data: WatchData, r: WatchResponse, at: number): Outcome {
+function onCanceled(ctx: ScriptContext, data: WatchData, r: WatchResponse, at: number): PhaseResult {
   printWatch(ctx, r);
   const reason =
     r.compactRevision !== 0n
@@ -272,7 +272,7 @@ function onCanceled(ctx: ScriptContext, data: WatchData, r: WatchResponse, at: n
 }
 
 /** Runs the command after `--` for one event; what comes meanwhile waits. One that fails ends the watch. */
-function* watchExec(ctx: ScriptContext, plain: Plain): Script {
+function* watchExec(ctx: ScriptContext, plain: Serializable): Script {
   const { next, command, runs } = plain as ExecData; // only this file enters the phase
   const [env, ...rest] = runs;
   if (env === undefined) return again(next);
@@ -281,7 +281,7 @@ function* watchExec(ctx: ScriptContext, plain: Plain): Script {
   const ended = yield { type: 'child', child: children };
   const error = ended.type === 'child' ? childError(command[0] ?? '', ended.event) : undefined;
   if (error !== undefined) return stop(Exit.Error, `command [${command.map(goQuote).join(' ')}] error (${error})\n`);
-  return become('watch exec', { next: { ...next, children }, command, runs: rest } satisfies ExecData);
+  return enterPhase('watch exec', { next: { ...next, children }, command, runs: rest } satisfies ExecData);
 }
 
 /** @param newer whether the modelled release is 3.5 or later */

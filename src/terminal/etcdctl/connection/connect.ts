@@ -25,8 +25,8 @@ import {
   flagBool,
   flagString,
   stop,
-  type Answer,
-  type Ask,
+  type IoResult,
+  type IoRequest,
   type Result,
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
@@ -51,7 +51,7 @@ function warnOfVariables(ctx: ScriptContext): void {
 }
 
 /** Endpoints by the records of a domain. With none left, those of the flag are asked. */
-function* discovered(ctx: ScriptContext, domain: string): Generator<Ask, readonly string[], Answer> {
+function* discovered(ctx: ScriptContext, domain: string): Generator<IoRequest, readonly string[], IoResult> {
   const answer = yield { type: 'file', request: { type: 'read', path: ZONE_FILE } };
   const zone = answer.type === 'file' && answer.answer.type === 'data' ? fromUtf8(answer.answer.data) : undefined;
   const service = flagString(ctx, 'discovery-srv-name');
@@ -100,7 +100,7 @@ const GLOBAL_NAMES = [
 ] as const;
 
 /** What every command checks before it dials. */
-export function* prepare(ctx: ScriptContext): Generator<Ask, void, Answer> {
+export function* prepare(ctx: ScriptContext): Generator<IoRequest, void, IoResult> {
   refuseShadowed(ctx);
   warnOfVariables(ctx);
   if (flagBool(ctx, 'debug')) tellSettings(ctx);
@@ -118,7 +118,7 @@ export function* prepare(ctx: ScriptContext): Generator<Ask, void, Answer> {
  * Who logs in, by `--user` and `--password`; undefined without a user, and without a password, with which the client
  * does not even try.
  */
-function* credentials(ctx: ScriptContext): Generator<Ask, AuthenticateRequest | undefined, Answer> {
+function* credentials(ctx: ScriptContext): Generator<IoRequest, AuthenticateRequest | undefined, IoResult> {
   const user = flagString(ctx, 'user');
   if (user === '' || !canLogin(ctx)) return undefined;
   const given = flagString(ctx, 'password');
@@ -139,7 +139,7 @@ function takeToken(ctx: ScriptContext, result: Result<AuthenticateResponse>): st
 }
 
 /** Ends the command when it cannot work at all. @param code where the login fails */
-export function* connect(ctx: ScriptContext, code: number = Exit.BadConnection): Generator<Ask, void, Answer> {
+export function* connect(ctx: ScriptContext, code: number = Exit.BadConnection): Generator<IoRequest, void, IoResult> {
   yield* prepare(ctx);
   const login = yield* credentials(ctx);
   if (login === undefined) return;
@@ -148,7 +148,10 @@ export function* connect(ctx: ScriptContext, code: number = Exit.BadConnection):
 }
 
 /** Logs in at each endpoint by itself. @returns where that failed, and why */
-export function* loginAtEach(ctx: ScriptContext, endpoints: readonly string[]): Generator<Ask, ReadonlyMap<string, string>, Answer> {
+export function* loginAtEach(
+  ctx: ScriptContext,
+  endpoints: readonly string[],
+): Generator<IoRequest, ReadonlyMap<string, string>, IoResult> {
   const login = yield* credentials(ctx);
   if (login === undefined) return new Map();
   const { path, request } = AuthService.Authenticate;
@@ -166,7 +169,7 @@ export function* loginAtEach(ctx: ScriptContext, endpoints: readonly string[]): 
  * From 3.5 on the client logs in once more for each stream, and at each member that it turns to by itself: entries of
  * the log, each of them.
  */
-export function* loginAgain(ctx: ScriptContext, endpoint?: string): Generator<Ask, void, Answer> {
+export function* loginAgain(ctx: ScriptContext, endpoint?: string): Generator<IoRequest, void, IoResult> {
   const isAsked = flagString(ctx, 'password') === '' && !flagString(ctx, 'user').includes(':');
   const login = ctx.start.profile === '3.4.23' || isAsked ? undefined : yield* credentials(ctx);
   if (login !== undefined) takeToken(ctx, yield* call(AuthService.Authenticate, login, endpoint));

@@ -1,7 +1,7 @@
 /** Passwords that are asked for: the prompt, one line that is not shown, and what hiding it leaves behind. */
 
 import { textOfBytes } from '#base/bytes.ts';
-import type { Answer, Ask, ScriptContext } from '#terminal/etcdctl/script.ts';
+import type { IoResult, IoRequest, ScriptContext } from '#terminal/etcdctl/script.ts';
 
 /** What hiding the input leaves behind: a newline, and off a terminal the complaints of stty. */
 function leaveTraces(ctx: ScriptContext): void {
@@ -10,7 +10,7 @@ function leaveTraces(ctx: ScriptContext): void {
 }
 
 /** Asks for a line; '' at the end of the input. */
-export function* readHidden(ctx: ScriptContext, prompt: string): Generator<Ask, string, Answer> {
+export function* readHidden(ctx: ScriptContext, prompt: string): Generator<IoRequest, string, IoResult> {
   ctx.stdout(prompt);
   const line = yield { type: 'line' };
   leaveTraces(ctx);

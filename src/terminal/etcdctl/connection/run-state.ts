@@ -1,13 +1,13 @@
 /** What a running command consists of: plain data from step to step. */
 
 import type { Bytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import type { FileAnswer } from '#terminal/file-request.ts';
 import type { ProgramEffect } from '#terminal/program.ts';
 import type { UnaryCall } from '#terminal/etcdctl/connection/client.ts';
 import type { Offer } from '#terminal/etcdctl/connection/secure.ts';
 import type { HttpCall, HttpRequest } from '#terminal/etcdctl/connection/http-call.ts';
-import type { Answer, Ask, CallAnswer, CallManner, CommandLine, ScriptContext } from '#terminal/etcdctl/script.ts';
+import type { IoResult, IoRequest, CallAnswer, CallManner, CommandLine, ScriptContext } from '#terminal/etcdctl/script.ts';
 
 /** A second cluster: where it is, and how one is let in. */
 export interface Destination {
@@ -30,10 +30,10 @@ export interface Stream {
 /** All of a running command; plain data. */
 export interface RunnerState extends CommandLine {
   phase: string;
-  data: Plain;
-  answers: readonly Answer[];
-  ask: Ask | undefined;
-  pending: readonly Answer[];
+  data: Serializable;
+  answers: readonly IoResult[];
+  ask: IoRequest | undefined;
+  pending: readonly IoResult[];
   input: Bytes;
   inputEnded: boolean;
   token: string;

@@ -4,7 +4,16 @@
 
 import { readAuthorities, readPair, type Loaded } from '#base/tls/files.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import { Exit, fail, flagBool, flagString, type Answer, type Ask, type CommandLine, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import {
+  Exit,
+  fail,
+  flagBool,
+  flagString,
+  type IoResult,
+  type IoRequest,
+  type CommandLine,
+  type ScriptContext,
+} from '#terminal/etcdctl/script.ts';
 import type { Connection } from '#terminal/program.ts';
 
 /** What the flags about certificates come to; plain data. */
@@ -21,7 +30,7 @@ interface Names {
 const OWN: Names = { cacert: 'cacert', cert: 'cert', key: 'key', insecure: 'insecure-transport' };
 
 /** A file's text; undefined if it is not there and need not be. */
-function* read(path: string, isNeeded: boolean): Generator<Ask, string | undefined, Answer> {
+function* read(path: string, isNeeded: boolean): Generator<IoRequest, string | undefined, IoResult> {
   const answer = yield { type: 'file', request: { type: 'read', path } };
   if (answer.type === 'file' && answer.answer.type === 'data') return fromUtf8(answer.answer.data);
   const reason = answer.type === 'file' && answer.answer.type === 'error' ? answer.answer.message : 'is a directory';
@@ -42,7 +51,7 @@ function waive(ctx: ScriptContext, names: readonly string[]): 'waived' {
  * Reads the files that the flags name. Undefined: no flag asks for TLS. Where no member speaks it, lines of runbooks
  * work without: files that are not there are passed over.
  */
-export function* readOffer(ctx: ScriptContext, names: Names = OWN): Generator<Ask, Offer | 'waived' | undefined, Answer> {
+export function* readOffer(ctx: ScriptContext, names: Names = OWN): Generator<IoRequest, Offer | 'waived' | undefined, IoResult> {
   const isNeeded = ctx.start.hasTls === true;
   const isTrusting = flagBool(ctx, 'insecure-skip-tls-verify');
   const given = [names.cacert, names.cert, names.key].filter((name) => flagString(ctx, name) !== '');

@@ -4,7 +4,7 @@
  */
 
 import { bytesOfText, concatBytes, type Bytes } from '#base/bytes.ts';
-import type { Plain } from '#base/plain.ts';
+import type { Serializable } from '#base/plain.ts';
 import {
   Compare,
   Compare_CompareTarget,
@@ -25,7 +25,7 @@ import {
 import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
-import { Exit, fail, must, type Answer, type Ask, type ScriptContext } from '#terminal/etcdctl/script.ts';
+import { Exit, fail, must, type IoResult, type IoRequest, type ScriptContext } from '#terminal/etcdctl/script.ts';
 
 /** A claim under a name; plain data. */
 export type Claim = { readonly prefix: Bytes; readonly key: Bytes; readonly lease: bigint; readonly revision: bigint };
@@ -37,12 +37,12 @@ const REOPEN_TIMER = 2;
 const REOPEN_MICROS = 500_000;
 
 /** Reads a claim back from a phase's data. */
-export const claimOf = (data: Plain): Claim => data as Claim; // only phases of lock and elect get one
+export const claimOf = (data: Serializable): Claim => data as Claim; // only phases of lock and elect get one
 
 const renewal = (lease: bigint): Bytes => LeaseKeepAliveRequest.encode({ ID: lease }).finish();
 
 /** Grants a session's lease and begins to keep it alive. */
-export function* openSession(ctx: ScriptContext, ttlSeconds: bigint, isShort = false): Generator<Ask, bigint, Answer> {
+export function* openSession(ctx: ScriptContext, ttlSeconds: bigint, isShort = false): Generator<IoRequest, bigint, IoResult> {
   yield* connect(ctx);
   const grant = yield* must(LeaseService.LeaseGrant, LeaseGrantRequest.create({ TTL: ttlSeconds }));
   if (!isShort) yield* loginAgain(ctx);
@@ -54,7 +54,7 @@ export function* openSession(ctx: ScriptContext, ttlSeconds: bigint, isShort = f
  * Takes an event that belongs to the session.
  * @returns whether the lease is gone
  */
-export function onSessionEvent(ctx: ScriptContext, lease: bigint, event: Answer): boolean {
+export function onSessionEvent(ctx: ScriptContext, lease: bigint, event: IoResult): boolean {
   if (event.type === 'timer') {
     if (event.timer === RENEW_TIMER) ctx.send(KEEP_ALIVE_STREAM, renewal(lease));
     if (event.timer === REOPEN_TIMER) ctx.open(KEEP_ALIVE_STREAM, LeaseService.LeaseKeepAlive.path, renewal(lease));
@@ -90,7 +90,7 @@ const lastBefore = (claim: Claim): RangeRequest =>
   });
 
 /** Puts the claim's key unless it is there already. */
-export function* makeClaim(name: string, lease: bigint, value: Bytes): Generator<Ask, Claim, Answer> {
+export function* makeClaim(name: string, lease: bigint, value: Bytes): Generator<IoRequest, Claim, IoResult> {
   const prefix = bytesOfText(`${name}/`);
   const key = concatBytes([prefix, bytesOfText(lease.toString(16))]);
   const put: RequestOp = { request: { type: 'requestPut', value: PutRequest.create({ key, value, lease }) } };
@@ -107,7 +107,7 @@ export function* makeClaim(name: string, lease: bigint, value: Bytes): Generator
  * Looks for an older claim and, if there is one, watches its key.
  * @returns whether the claim has become the oldest
  */
-export function* isOldest(ctx: ScriptContext, claim: Claim): Generator<Ask, boolean, Answer> {
+export function* isOldest(ctx: ScriptContext, claim: Claim): Generator<IoRequest, boolean, IoResult> {
   const r = yield* must(KVService.Range, lastBefore(claim));
   const [before] = r.kvs;
   if (before === undefined) return true;
@@ -117,7 +117,7 @@ export function* isOldest(ctx: ScriptContext, claim: Claim): Generator<Ask, bool
 }
 
 /** Whether an event says that the watched key is gone, or that the watch is: then look again. */
-export function mustLookAgain(event: Answer): boolean {
+export function mustLookAgain(event: IoResult): boolean {
   if (event.type === 'stream-end') return event.stream === WATCH_STREAM;
   if (event.type !== 'stream' || event.stream !== WATCH_STREAM) return false;
   const r = WatchResponse.decode(event.body);
@@ -125,7 +125,7 @@ export function mustLookAgain(event: Answer): boolean {
 }
 
 /** Gives the claim up. */
-export function* dropClaim(claim: Claim): Generator<Ask, void, Answer> {
+export function* dropClaim(claim: Claim): Generator<IoRequest, void, IoResult> {
   yield* must(KVService.DeleteRange, DeleteRangeRequest.create({ key: claim.key }));
 }
 

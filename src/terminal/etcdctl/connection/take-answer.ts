@@ -2,10 +2,10 @@
 
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import type { RunnerState } from '#terminal/etcdctl/connection/run-state.ts';
-import type { Answer, Ask } from '#terminal/etcdctl/script.ts';
+import type { IoResult, IoRequest } from '#terminal/etcdctl/script.ts';
 
 /** Takes the answer to an ask out of the state; undefined if it is not there yet. */
-export function takeAnswer(s: RunnerState, ask: Ask): Answer | undefined {
+export function takeAnswer(s: RunnerState, ask: IoRequest): IoResult | undefined {
   switch (ask.type) {
     case 'call': {
       const [answer] = s.gathered;
@@ -55,7 +55,7 @@ export function takeAnswer(s: RunnerState, ask: Ask): Answer | undefined {
 }
 
 /** A whole line, or what is left when the input has ended. */
-function takeLine(s: RunnerState): Answer | undefined {
+function takeLine(s: RunnerState): IoResult | undefined {
   const end = s.input.indexOf(10);
   if (end >= 0) {
     const data = s.input.slice(0, end);

@@ -20,7 +20,7 @@ import { failureLine } from '#terminal/etcdctl/connection/client-log.ts';
 import { dial } from '#terminal/etcdctl/connection/secure.ts';
 import type { HttpOutcome, HttpRequest } from '#terminal/etcdctl/connection/http-call.ts';
 import type { Operation, RunnerState, Stream } from '#terminal/etcdctl/connection/run-state.ts';
-import type { Answer, Ask, CallManner } from '#terminal/etcdctl/script.ts';
+import type { IoResult, IoRequest, CallManner } from '#terminal/etcdctl/script.ts';
 
 /**
  * Timers of scripts are below; one for each stream, two for each HTTP request and two for each call in progress above.
@@ -50,9 +50,9 @@ export class Transport {
   readonly #state: RunnerState;
   readonly #now: SimTime;
   readonly #emit: (effect: ProgramEffect) => void;
-  readonly #enqueue: (answer: Answer) => void;
+  readonly #enqueue: (answer: IoResult) => void;
 
-  constructor(state: RunnerState, now: SimTime, emit: (effect: ProgramEffect) => void, enqueue: (answer: Answer) => void) {
+  constructor(state: RunnerState, now: SimTime, emit: (effect: ProgramEffect) => void, enqueue: (answer: IoResult) => void) {
     this.#state = state;
     this.#now = now;
     this.#emit = emit;
@@ -60,7 +60,7 @@ export class Transport {
   }
 
   /** Starts what an ask needs. */
-  begin(ask: Ask): void {
+  begin(ask: IoRequest): void {
     const s = this.#state;
     if (ask.type === 'call')
       this.startCall(

@@ -5,14 +5,14 @@ import { AwkMemory, type AwkArray } from '#terminal/shell/awk/memory.ts';
 import { parseAwk } from '#terminal/shell/awk/parse.ts';
 import { AwkStreams } from '#terminal/shell/awk/streams.ts';
 import { awkTokens, trouble, unescape } from '#terminal/shell/awk/tokens.ts';
-import { fromOutside } from '#terminal/shell/awk/values.ts';
+import { fromExternal } from '#terminal/shell/awk/values.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import type { Frame } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/frame.ts';
 import { loginEnvironment } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
 
-export function* awk<W>(frame: Frame<W>, args: readonly string[], _name: string): Task<number, W> {
+export function* awk<W>(frame: ExecContext<W>, args: readonly string[], _name: string): Task<number, W> {
   const { flags, all, rest } = readOptions('awk', args, '+F:v:f:', 'field-separator=F assign=v file=f');
   const lists = flags.has('f') ? yield* openInputs(frame, 'awk', all('f')) : undefined;
   if (lists !== undefined && lists.missing > 0) return 2;
@@ -23,7 +23,7 @@ export function* awk<W>(frame: Frame<W>, args: readonly string[], _name: string)
   if (ofGawk !== undefined) throw unsupported('awk', ofGawk, 'use tolower(), split(), sort or next');
   const memory = new AwkMemory();
   const arrayOf = (items: Readonly<Record<string, string>> | readonly string[]): AwkArray =>
-    new Map(Object.entries(items).map(([key, text]) => [key, fromOutside(text)]));
+    new Map(Object.entries(items).map(([key, text]) => [key, fromExternal(text)]));
   memory.globals.set('FS', flags.get('F') === 't' ? '\t' : unescape(flags.get('F') ?? ' '));
   memory.globals.set('ENVIRON', arrayOf(loginEnvironment(frame.state)));
   memory.globals.set('ARGV', arrayOf(['awk', ...operands])).set('ARGC', operands.length + 1);

@@ -5,7 +5,7 @@ import type { AwkArray, AwkMemory } from '#terminal/shell/awk/memory.ts';
 import type { AwkExpression, AwkPlace, AwkProgram, AwkRule, AwkStatement } from '#terminal/shell/awk/parse.ts';
 import type { AwkStreams } from '#terminal/shell/awk/streams.ts';
 import { trouble } from '#terminal/shell/awk/tokens.ts';
-import { calculate, compare, formatted, fromOutside, isTrue, numberOf, split, textOf, type AwkValue } from '#terminal/shell/awk/values.ts';
+import { calculate, compare, formatted, fromExternal, isTrue, numberOf, split, textOf, type AwkValue } from '#terminal/shell/awk/values.ts';
 import { regexOf } from '#terminal/shell/regex/regex.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { formatDate } from '#terminal/text/dates.ts';
@@ -105,7 +105,7 @@ export class AwkMachine<W> {
         return yield* this.#loop(statement);
       case 'each':
         for (const key of Array.from(this.#memory.array(statement.name).keys())) {
-          yield* this.#assign({ type: 'variable', name: statement.variable }, fromOutside(key));
+          yield* this.#assign({ type: 'variable', name: statement.variable }, fromExternal(key));
           const leave = yield* this.#run(statement.body);
           if (leave?.type === 'break') break;
           if (leave !== undefined && leave.type !== 'continue') return leave;
@@ -174,7 +174,7 @@ export class AwkMachine<W> {
       case 'field': {
         const at = Math.trunc(numberOf(yield* this.#value(node.at)));
         if (at < 0) throw trouble(`there is no field ${at}`);
-        return at === 0 ? fromOutside(this.#memory.line) : (this.#memory.fields[at - 1] ?? '');
+        return at === 0 ? fromExternal(this.#memory.line) : (this.#memory.fields[at - 1] ?? '');
       }
       case 'not':
         return isTrue(yield* this.#value(node.of)) ? 0 : 1;
@@ -207,7 +207,7 @@ export class AwkMachine<W> {
           : this.#streams.read(from.kind, textOf(yield* this.#value(from.name)));
         if (typeof text !== 'string') return text ?? 0;
         if (into === undefined) this.#memory.setLine(text);
-        else yield* this.#assign(into, fromOutside(text));
+        else yield* this.#assign(into, fromExternal(text));
         return 1;
       }
       case 'call':
@@ -275,7 +275,7 @@ export class AwkMachine<W> {
         const pieces = split(text, third?.type === 'match' && /^[. ]$/.test(separator) ? `(${separator})` : separator);
         const array = this.#memory.array(second.name);
         array.clear();
-        for (const [i, piece] of pieces.entries()) array.set(String(i + 1), fromOutside(piece));
+        for (const [i, piece] of pieces.entries()) array.set(String(i + 1), fromExternal(piece));
         return pieces.length;
       }
       case 'sub':
@@ -297,7 +297,7 @@ export class AwkMachine<W> {
         if (third?.type === 'variable') {
           const array = this.#memory.array(third.name);
           array.clear();
-          for (const [i, group] of (found?.groups ?? []).entries()) array.set(String(i), fromOutside(group?.text ?? ''));
+          for (const [i, group] of (found?.groups ?? []).entries()) array.set(String(i), fromExternal(group?.text ?? ''));
         }
         return (found?.at ?? -1) + 1;
       }

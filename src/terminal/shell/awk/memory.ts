@@ -1,7 +1,7 @@
 /** The variables of an awk program, and the record with its fields. */
 
 import { trouble, unescape } from '#terminal/shell/awk/tokens.ts';
-import { formatted, fromOutside, split, textOf, type AwkValue } from '#terminal/shell/awk/values.ts';
+import { formatted, fromExternal, split, textOf, type AwkValue } from '#terminal/shell/awk/values.ts';
 
 export type AwkArray = Map<string, AwkValue>;
 
@@ -24,7 +24,7 @@ export class AwkMemory {
 
   setLine(text: string): void {
     this.line = text;
-    this.fields = split(text, textOf(this.plain('FS'))).map(fromOutside);
+    this.fields = split(text, textOf(this.plain('FS'))).map(fromExternal);
     this.globals.set('NF', this.fields.length);
   }
 
@@ -59,7 +59,7 @@ export class AwkMemory {
   /** Does `name=value` of the command line. @returns whether it is one */
   define(word: string): boolean {
     const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)$/s.exec(word) ?? [];
-    if (name !== undefined) this.globals.set(name, fromOutside(unescape(value)));
+    if (name !== undefined) this.globals.set(name, fromExternal(unescape(value)));
     return name !== undefined;
   }
 

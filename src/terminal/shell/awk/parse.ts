@@ -83,7 +83,7 @@ const LEVELS: readonly (readonly string[])[] = [
   ['*', '/', '%'],
 ];
 
-/** @throws CommandProblem */
+/** @throws CommandError */
 export const parseAwk = (text: string): AwkProgram => new Parser(awkTokens(text)).program();
 
 class Parser {

@@ -4,7 +4,7 @@ import type { AwkMemory } from '#terminal/shell/awk/memory.ts';
 import type { AwkTarget } from '#terminal/shell/awk/parse.ts';
 import { trouble } from '#terminal/shell/awk/tokens.ts';
 import { numberOf, split, textOf } from '#terminal/shell/awk/values.ts';
-import { print, type Frame } from '#terminal/shell/frame.ts';
+import { print, type ExecContext } from '#terminal/shell/frame.ts';
 import { spend } from '#terminal/shell/loop.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { openSink } from '#terminal/shell/redirect.ts';
@@ -35,7 +35,7 @@ class Records {
 
 /** Mutable; lives as long as the program runs. */
 export class AwkStreams<W> {
-  readonly #frame: Frame<W>;
+  readonly #frame: ExecContext<W>;
   readonly #memory: AwkMemory;
   /** Files and assignments that are not reached yet. */
   readonly #operands: string[];
@@ -48,7 +48,7 @@ export class AwkStreams<W> {
   #held: { readonly sink: Sink; text: string } | undefined;
   lacksInput = false;
 
-  constructor(frame: Frame<W>, memory: AwkMemory, operands: readonly string[]) {
+  constructor(frame: ExecContext<W>, memory: AwkMemory, operands: readonly string[]) {
     this.#frame = frame;
     this.#memory = memory;
     this.#operands = operands.every((word) => /^\w+=/.test(word)) ? [...operands, '-'] : [...operands];
@@ -94,7 +94,7 @@ export class AwkStreams<W> {
     return { records: new Records(pipe), code };
   }
 
-  #with(streams: Partial<Streams>): Frame<W> {
+  #with(streams: Partial<Streams>): ExecContext<W> {
     return { ...this.#frame, streams: { ...this.#frame.streams, ...streams } };
   }
 

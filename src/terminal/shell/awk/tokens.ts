@@ -2,7 +2,7 @@
 
 import { textOfBytes } from '#base/bytes.ts';
 import { mergeRawBytes } from '#base/text/byte-escapes.ts';
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 
 export interface AwkToken {
   readonly type: 'number' | 'string' | 'match' | 'name' | 'call' | 'operator';
@@ -10,7 +10,7 @@ export interface AwkToken {
   readonly text: string;
 }
 
-export const trouble = (message: string): CommandProblem => new CommandProblem(`awk: ${message}`, 2);
+export const trouble = (message: string): CommandError => new CommandError(`awk: ${message}`, 2);
 
 const TOKEN =
   /(\d+\.?\d*(?:[eE][+-]?\d+)?|\.\d+(?:[eE][+-]?\d+)?)|([A-Za-z_]\w*)(\(?)|(&&|\|\||==|!=|<=|>=|>>|\+\+|--|\*\*=?|[-+*/%^]=|!~|[-+*/%^<>=!~$(){}[\],;?:|])/y;
@@ -22,7 +22,7 @@ export const KEYWORDS: ReadonlySet<string> = new Set(
   'BEGIN END function func if else while for do break continue next exit return delete in getline print printf'.split(' '),
 );
 
-/** @throws CommandProblem */
+/** @throws CommandError */
 export function awkTokens(text: string): readonly AwkToken[] {
   const out: AwkToken[] = [];
   let at = 0;

@@ -1,6 +1,6 @@
 /** Values of awk: texts, numbers, texts of the input that look like numbers, and what was never set. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { regexOf } from '#terminal/shell/regex/regex.ts';
 import { format, general } from '#terminal/shell/tools/format.ts';
 import { textOfBytes } from '#base/bytes.ts';
@@ -16,7 +16,7 @@ export type AwkValue = string | number | Numeric | undefined;
 const NUMBER = /^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?\s*$/;
 
 /** What a text of the input, of `-v` or of `split` is. */
-export const fromOutside = (text: string): AwkValue => (NUMBER.test(text) ? { text, number: Number(text) } : text);
+export const fromExternal = (text: string): AwkValue => (NUMBER.test(text) ? { text, number: Number(text) } : text);
 
 export function numberOf(value: AwkValue): number {
   if (typeof value === 'number') return value;
@@ -39,7 +39,7 @@ export function compare(a: AwkValue, b: AwkValue): number {
 }
 
 export function calculate(operator: string, a: number, b: number): number {
-  if ((operator === '/' || operator === '%') && b === 0) throw new CommandProblem('awk: division by zero', 2);
+  if ((operator === '/' || operator === '%') && b === 0) throw new CommandError('awk: division by zero', 2);
   switch (operator) {
     case '+':
       return a + b;

@@ -2,7 +2,7 @@
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { complain, print, type Frame } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { inSingleQuotes, quoteWords } from '#base/text/shell-quote.ts';
 
@@ -19,7 +19,7 @@ export const alias: ShellCommand = function* (frame, args) {
     if (text !== undefined) aliases.set(name, text);
     else if (known !== undefined) yield* print(frame, line(name, known));
     else {
-      yield* complain(frame, `sh: alias: ${name}: not found\n`);
+      yield* printError(frame, `sh: alias: ${name}: not found\n`);
       code = 1;
     }
   }
@@ -38,7 +38,7 @@ export const unalias: ShellCommand = function* (frame, args) {
  * Runs a command with what its first word stands for. That word means itself there, so
  * `alias etcdctl='etcdctl -w table'` ends.
  */
-export function* runAlias<W>(name: string, text: string, args: readonly string[], frame: Frame<W>): Task<number, W> {
+export function* runAlias<W>(name: string, text: string, args: readonly string[], frame: ExecContext<W>): Task<number, W> {
   const { aliases } = frame.state;
   aliases.delete(name);
   try {

@@ -1,6 +1,6 @@
 /** Commands that change the shell itself: directories, variables, control. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { resolvePath, HOME } from '#terminal/file-request.ts';
 import { alias, unalias } from '#terminal/shell/commands/aliases.ts';
 import { idle, readOptions, splitAssignments, unsupported } from '#terminal/shell/commands/options.ts';
@@ -29,8 +29,8 @@ const cd: ShellCommand = function* (frame, args, name) {
   const target = word === '-' ? (variable(state, 'OLDPWD') ?? state.cwd) : word;
   const path = resolvePath(target, state.cwd);
   const answer = yield* state.shared.host.file({ type: 'list', path });
-  if (answer.type === 'error') throw new CommandProblem(`${name}: ${word}: ${sentence(answer.message)}`);
-  if (answer.type === 'names' && !answer.folder) throw new CommandProblem(`${name}: ${word}: Not a directory`);
+  if (answer.type === 'error') throw new CommandError(`${name}: ${word}: ${sentence(answer.message)}`);
+  if (answer.type === 'names' && !answer.folder) throw new CommandError(`${name}: ${word}: Not a directory`);
   setVariable(state, 'OLDPWD', state.cwd);
   state.cwd = path;
   if (word === '-') yield* print(frame, `${path}\n`);
@@ -45,7 +45,7 @@ const folderStack: ShellCommand = function* (frame, args, name) {
   if (name !== 'pushd' && word !== undefined) throw unsupported(name, word, 'use cd');
   if (name !== 'dirs') {
     const [target, ...left] = word === undefined ? folders : [word, ...folders];
-    if (target === undefined) throw new CommandProblem(`${name}: ${name === 'popd' ? 'directory stack empty' : 'no other directory'}`);
+    if (target === undefined) throw new CommandError(`${name}: ${name === 'popd' ? 'directory stack empty' : 'no other directory'}`);
     yield* cd(frame, [target], name);
     state.folders = name === 'pushd' ? [cwd, ...left] : left;
   }
@@ -92,7 +92,7 @@ const unset: ShellCommand = function* (frame, args) {
       continue;
     }
     if (state.variables.get(name)?.fixed === true || state.arrays.get(name)?.fixed === true)
-      throw new CommandProblem(`unset: ${name}: cannot unset: readonly variable`);
+      throw new CommandError(`unset: ${name}: cannot unset: readonly variable`);
     const wasVariable = !flags.has('f') && (state.variables.delete(name) || state.arrays.delete(name));
     if (!wasVariable && !flags.has('v')) state.functions.delete(name);
   }
@@ -101,20 +101,20 @@ const unset: ShellCommand = function* (frame, args) {
 
 /** Numbers are worked out; the last one says how it went. */
 const letNumbers: ShellCommand = function* (frame, args) {
-  if (args.length === 0) throw new CommandProblem('let: expression expected');
+  if (args.length === 0) throw new CommandError('let: expression expected');
   let last = 0;
   for (const arg of args) last = numberIn(frame, arg);
   return last !== 0 ? 0 : 1;
 };
 
 function numberGiven(name: string, [word]: readonly string[], fallback: number): number {
-  if (word !== undefined && !/^\s*[-+]?\d+\s*$/.test(word)) throw new CommandProblem(`${name}: ${word}: numeric argument required`, 2);
+  if (word !== undefined && !/^\s*[-+]?\d+\s*$/.test(word)) throw new CommandError(`${name}: ${word}: numeric argument required`, 2);
   return Number(word ?? fallback);
 }
 
 const leaveLoop: ShellCommand = ({ state }, args, name) => {
   const levels = Math.min(state.loops, Math.max(1, numberGiven(name, args, 1)));
-  if (levels === 0) throw new CommandProblem(`${name}: only meaningful in a loop`, 0);
+  if (levels === 0) throw new CommandError(`${name}: only meaningful in a loop`, 0);
   throw new BreakLoop(levels, name === 'continue');
 };
 
@@ -132,7 +132,7 @@ const leave: ShellCommand = function* (frame, args, name) {
 /** `.` and `source`. */
 const source: ShellCommand = function* (frame, args, name) {
   const [file, ...rest] = readOptions(name, args, '+').rest;
-  if (file === undefined) throw new CommandProblem(`${name}: filename argument required`, 2);
+  if (file === undefined) throw new CommandError(`${name}: filename argument required`, 2);
   const special = specialFile(file, frame);
   const answer =
     special === undefined
@@ -140,7 +140,7 @@ const source: ShellCommand = function* (frame, args, name) {
       : ({ type: 'data', data: yield* readAll(special) } as const);
   if (answer.type !== 'data') {
     if (/(^|\/)(\.?(bashrc|profile|bash_profile|zshrc))$/.test(file)) return 0; // there is nothing to read again
-    throw new CommandProblem(`${file}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`);
+    throw new CommandError(`${file}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`);
   }
   const before = frame.state.args;
   if (rest.length > 0) frame.state.args = rest;
@@ -162,7 +162,7 @@ const source: ShellCommand = function* (frame, args, name) {
 
 const test: ShellCommand = function* (frame, args, name) {
   const words = name === '[' ? args.slice(0, -1) : args;
-  if (name === '[' && args.at(-1) !== ']') throw new CommandProblem('[: missing ]', 2);
+  if (name === '[' && args.at(-1) !== ']') throw new CommandError('[: missing ]', 2);
   return (yield* testWords(frame, words)) ? 0 : 1;
 };
 
@@ -186,10 +186,10 @@ const history: ShellCommand = function* (frame, args) {
 const at: ShellCommand = function* (frame, args) {
   const [first = '', ...rest] = args;
   const node = /^(.+):$/.exec(first)?.[1];
-  if (node === undefined) throw new CommandProblem('at: a member and a colon must follow, as in `at leader: etcdctl get k`', 2);
+  if (node === undefined) throw new CommandError('at: a member and a colon must follow, as in `at leader: etcdctl get k`', 2);
   const { env, argv } = splitAssignments(rest);
-  if (argv.length === 0) throw new CommandProblem('a command must follow `at NODE:`', 2);
-  if (argv[0] === 'play') throw new CommandProblem('`at NODE:` stands before etcdctl commands, not before play', 2);
+  if (argv.length === 0) throw new CommandError('a command must follow `at NODE:`', 2);
+  if (argv[0] === 'play') throw new CommandError('`at NODE:` stands before etcdctl commands, not before play', 2);
   const before = frame.state.node;
   frame.state.node = node;
   try {

@@ -1,7 +1,7 @@
 /** A command that is part of the shell. */
 
-import type { Frame } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/frame.ts';
 import type { Task } from '#terminal/shell/task.ts';
 
 /** Gives the exit code. @param name the word that it was called by */
-export type ShellCommand = <W>(frame: Frame<W>, args: readonly string[], name: string) => Task<number, W>;
+export type ShellCommand = <W>(frame: ExecContext<W>, args: readonly string[], name: string) => Task<number, W>;

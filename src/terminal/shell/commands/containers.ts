@@ -4,9 +4,9 @@
 
 import { unsupported } from '#terminal/shell/commands/options.ts';
 import { inSingleQuotes } from '#base/text/shell-quote.ts';
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { complain, type Frame, print } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext, print } from '#terminal/shell/frame.ts';
 import type { Task } from '#terminal/shell/task.ts';
 
 /** Options that take a word. */
@@ -23,10 +23,10 @@ function withoutOptions(args: readonly string[], withValue: readonly string[]): 
 }
 
 /** `docker run -d IMAGE etcd …`: beside the shell, its log in a file with the container's name. */
-function* detached<W>(frame: Frame<W>, options: readonly string[], argv: readonly string[]): Task<number, W> {
+function* detached<W>(frame: ExecContext<W>, options: readonly string[], argv: readonly string[]): Task<number, W> {
   const at = options.indexOf('--name');
   const log = `${(at < 0 ? undefined : options[at + 1]) ?? 'etcd'}.log`;
-  yield* complain(frame, `# there are no containers here: etcd runs beside this shell, its log is written to ${log}\n`);
+  yield* printError(frame, `# there are no containers here: etcd runs beside this shell, its log is written to ${log}\n`);
   return yield* frame.script(`${argv.map(inSingleQuotes).join(' ')} > ${inSingleQuotes(log)} 2>&1 &`, frame, 'docker');
 }
 
@@ -63,7 +63,7 @@ const containers: ShellCommand = function* (frame, words, name) {
       if (match !== null) variables[match[1] ?? ''] = match[2] ?? '';
     }
     const argv = withoutOptions(rest, VALUES);
-    if (argv.length === 0) throw new CommandProblem(`${name} exec: a command must follow`);
+    if (argv.length === 0) throw new CommandError(`${name} exec: a command must follow`);
     const lacking = after.slice(0, -inside.length).find((word) => word.startsWith('--env-file'));
     if (lacking !== undefined) throw unsupported(name, lacking, 'use -e NAME=VALUE');
     return yield* frame.command(argv, frame, variables);
@@ -76,7 +76,7 @@ const containers: ShellCommand = function* (frame, words, name) {
   }
   const container = found(verb, after);
   if (container === undefined)
-    yield* complain(frame, `${name} ${verb}: there are no containers here, and none are needed: the members run in this page already\n`);
+    yield* printError(frame, `${name} ${verb}: there are no containers here, and none are needed: the members run in this page already\n`);
   else yield* print(frame, `${container}\n`);
   return 0;
 };

@@ -1,9 +1,9 @@
 /** Commands that declare variables. Arrays are declared before these run (`words/assign.ts`). */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { print, type Frame } from '#terminal/shell/frame.ts';
+import { print, type ExecContext } from '#terminal/shell/frame.ts';
 import { exportedFunction, makeLocal, meant, namesWith, ownArray, setVariable, variable, type ShellState } from '#terminal/shell/state.ts';
 import { DECLARING_LOCALLY } from '#terminal/shell/words/assign.ts';
 import { integerIn } from '#terminal/shell/words/numbers.ts';
@@ -32,7 +32,7 @@ export const exportNames: ShellCommand = function* (frame, args, name) {
   if ((name === 'export' || flags.has('x')) && flags.has('f')) {
     for (const word of words) {
       const found = state.functions.get(word);
-      if (found === undefined) throw new CommandProblem(`export: ${word}: not a function`);
+      if (found === undefined) throw new CommandError(`export: ${word}: not a function`);
       setVariable(state, exportedFunction(word), found.source.slice(found.node.pos, found.node.end), true);
     }
     return 0;
@@ -63,10 +63,10 @@ export const exportNames: ShellCommand = function* (frame, args, name) {
 };
 
 /** @param name of the command @param word `NAME` or `NAME=value` */
-function declareOne<W>(frame: Frame<W>, name: string, word: string, flags: ReadonlyMap<string, string>): void {
+function declareOne<W>(frame: ExecContext<W>, name: string, word: string, flags: ReadonlyMap<string, string>): void {
   const { state } = frame;
   const [key = '', value] = word.split(/=(.*)/s);
-  if (!NAME.test(key)) throw new CommandProblem(`${name}: ${word}: not a valid identifier`);
+  if (!NAME.test(key)) throw new CommandError(`${name}: ${word}: not a valid identifier`);
   if (DECLARING_LOCALLY.has(name) && !flags.has('g')) makeLocal(state, key);
   if (flags.has('n') && DECLARING_LOCALLY.has(name)) {
     state.variables.set(key, { value: meant(state, value ?? variable(state, key) ?? ''), exported: false, isReference: true });

@@ -4,7 +4,7 @@
  */
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { complain } from '#terminal/shell/frame.ts';
+import { printError } from '#terminal/shell/frame.ts';
 
 export const THERE = 'etcd, etcdctl and etcdutl are here already';
 
@@ -51,7 +51,7 @@ const SENTENCES: readonly (readonly [string, string, 0 | 1])[] = [
 
 const explain = (sentence: string, code: number): ShellCommand =>
   function* (frame, _args, name) {
-    yield* complain(frame, `${name}: ${sentence}\n`);
+    yield* printError(frame, `${name}: ${sentence}\n`);
     return code;
   };
 

@@ -2,7 +2,7 @@
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { complain, print } from '#terminal/shell/frame.ts';
+import { printError, print } from '#terminal/shell/frame.ts';
 import { inSingleQuotes } from '#base/text/shell-quote.ts';
 
 export const getopt: ShellCommand = function* (frame, args) {
@@ -38,7 +38,7 @@ export const getopt: ShellCommand = function* (frame, args) {
       else options.push(name, quote(value));
     }
   }
-  if (!flags.has('q')) for (const problem of problems) yield* complain(frame, `${flags.get('n') ?? 'getopt'}: ${problem}\n`);
+  if (!flags.has('q')) for (const problem of problems) yield* printError(frame, `${flags.get('n') ?? 'getopt'}: ${problem}\n`);
   yield* print(frame, ` ${[...options, '--', ...[...others, ...words].map((word) => quote(word))].join(' ')}\n`);
   return problems.length === 0 ? 0 : 1;
 };

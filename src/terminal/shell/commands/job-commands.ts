@@ -1,11 +1,11 @@
 /** Jobs: `jobs`, `fg`, `bg`, `wait`, `kill`, `disown`. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { membersOf } from '#terminal/shell/commands/process-commands.ts';
 import { deliveredAs, signalCode, signalName, signalScript } from '#terminal/shell/commands/traps.ts';
-import { complain, print } from '#terminal/shell/frame.ts';
+import { printError, print } from '#terminal/shell/frame.ts';
 import { jobLine, type Job } from '#terminal/shell/jobs.ts';
 import { Interrupted } from '#terminal/shell/task.ts';
 import { SHELL_PID } from '#terminal/shell/state.ts';
@@ -34,7 +34,7 @@ const jobs: ShellCommand = function* (frame, args) {
 const fg: ShellCommand = function* (frame, args) {
   const { shared, group } = frame.state;
   const job = shared.jobs.find(args[0]);
-  if (job === undefined) throw new CommandProblem(`fg: ${args[0] ?? 'current'}: no such job`);
+  if (job === undefined) throw new CommandError(`fg: ${args[0] ?? 'current'}: no such job`);
   yield* print(frame, `${job.text}\n`);
   job.told = true;
   // A Ctrl-C reaches the job as if it had been started here.
@@ -51,8 +51,8 @@ const fg: ShellCommand = function* (frame, args) {
 
 const bg: ShellCommand = function* (frame, args) {
   const job = frame.state.shared.jobs.find(args[0]);
-  if (job === undefined) throw new CommandProblem(`bg: ${args[0] ?? 'current'}: no such job`);
-  yield* complain(frame, `bg: job ${job.number} already in background\n`);
+  if (job === undefined) throw new CommandError(`bg: ${args[0] ?? 'current'}: no such job`);
+  yield* printError(frame, `bg: job ${job.number} already in background\n`);
   return 0;
 };
 
@@ -76,7 +76,7 @@ const wait: ShellCommand = function* (frame, args) {
   }
   for (const [i, job] of chosen.entries()) {
     if (job === undefined) {
-      yield* complain(frame, `wait: ${names[i] ?? ''}: no such job\n`);
+      yield* printError(frame, `wait: ${names[i] ?? ''}: no such job\n`);
       return 127;
     }
     job.told = true;
@@ -106,7 +106,7 @@ const kill: ShellCommand = function* (frame, args) {
     return 0;
   }
   const given = flags.get('s') ?? flags.get('n') ?? 'TERM';
-  if (names.length === 0) throw new CommandProblem('kill: usage: kill [-s sigspec | -signum] pid | %job …', 2);
+  if (names.length === 0) throw new CommandError('kill: usage: kill [-s sigspec | -signum] pid | %job …', 2);
   const signal = signalName(given, 'kill');
   // Signal 0 only asks whether the process is there.
   const isSent = given !== '0';
@@ -119,7 +119,7 @@ const kill: ShellCommand = function* (frame, args) {
       if (isSent) code = (yield* shared.host.play(words, frame.streams)) || code;
     } else if (signalCode(signal) > signalCode('TERM')) throw unsupported('kill', `${signal} for a job`, 'use play freeze and play thaw');
     else if (name === SHELL_PID ? isSent && !signalScript(frame, signal) : job === undefined || job.task.done) {
-      yield* complain(frame, `sh: kill: (${name}) - No such process\n`);
+      yield* printError(frame, `sh: kill: (${name}) - No such process\n`);
       code = 1;
     } else if (isSent && job !== undefined) shared.scheduler.signal(job.group, deliveredAs(signal), signalCode(signal));
   }

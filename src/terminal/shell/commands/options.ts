@@ -3,7 +3,7 @@
  * be harmless by its nature; docs/shell.md says which are, and why.
  */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 
 export interface Options {
@@ -19,7 +19,7 @@ export interface Options {
  * @param letters as getopt has them: one before `:` takes a value, one before `::` may have one glued to it. With `+`
  *   in front the options end at the first other word, as for a command that runs another
  * @param long names between blanks: `lines=n` stands for a letter, `suffix:` takes a value, `color` may have one
- * @throws CommandProblem
+ * @throws CommandError
  */
 export function readOptions(tool: string, args: readonly string[], letters: string, long = ''): Options {
   const given: (readonly [string, string])[] = [];
@@ -27,7 +27,7 @@ export function readOptions(tool: string, args: readonly string[], letters: stri
   const forms = letters.match(/\w:*/g) ?? [];
   const longForms = long.match(/\S+/g) ?? [];
   const formOf = (letter: string): string | undefined => forms.find((form) => form.startsWith(letter));
-  const unknown = (option: string): CommandProblem => {
+  const unknown = (option: string): CommandError => {
     const known = [...forms.map((form) => `-${form}`), ...longForms.flatMap((form) => (form.includes('=') ? [] : `--${form}`))];
     const list = known.join(' ').replaceAll(':', '') || 'none';
     if (option === '--help' || option === '--version') return new OwnHelp(`${tool} of etcd playground; options: ${list}\n`, 0);
@@ -36,7 +36,7 @@ export function readOptions(tool: string, args: readonly string[], letters: stri
   let at = 0;
   const valueOf = (option: string): string => {
     const value = args[++at];
-    if (value === undefined) throw new CommandProblem(`${tool}: option ${option} requires an argument`, 2);
+    if (value === undefined) throw new CommandError(`${tool}: option ${option} requires an argument`, 2);
     return value;
   };
   for (let arg = args[0]; arg !== undefined && arg !== '--'; arg = args[++at]) {
@@ -63,13 +63,13 @@ export function readOptions(tool: string, args: readonly string[], letters: stri
 }
 
 /** Ends a command that was asked about itself, as scripts do to see whether it is there. */
-export class OwnHelp extends CommandProblem {}
+export class OwnHelp extends CommandError {}
 
 const needsValue = (form: string): boolean => /\w:$/.test(form);
 
 /** Refuses what the real command can do. */
-export const unsupported = (tool: string, what: string, instead: string): CommandProblem =>
-  new CommandProblem(`${tool}: ${what} is not supported here: ${instead}`, 2);
+export const unsupported = (tool: string, what: string, instead: string): CommandError =>
+  new CommandError(`${tool}: ${what} is not supported here: ${instead}`, 2);
 
 /** A command that has nothing to do here, whichever of its options it gets. */
 export const idle = (letters: string, long = ''): ShellCommand =>

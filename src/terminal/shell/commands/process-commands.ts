@@ -1,14 +1,14 @@
 /** `ps`, `pgrep` and `pidof`: the processes of the members. Those of a shell stand in `jobs`. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { print, type Frame } from '#terminal/shell/frame.ts';
+import { print, type ExecContext } from '#terminal/shell/frame.ts';
 import type { MemberProcess } from '#terminal/shell/host.ts';
 import { regexOf } from '#terminal/shell/regex/regex.ts';
 import { SHELL_PID } from '#terminal/shell/state.ts';
 
-export const membersOf = <W>(frame: Frame<W>): readonly MemberProcess[] => frame.state.shared.host.members?.() ?? [];
+export const membersOf = <W>(frame: ExecContext<W>): readonly MemberProcess[] => frame.state.shared.host.members?.() ?? [];
 
 /** A heading and a row. Times and sizes are not measured. */
 const FORMS = {
@@ -57,7 +57,7 @@ const ps: ShellCommand = function* (frame, args) {
 const pgrep: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('pgrep', args, 'acflx', 'full=f exact=x count=c');
   const [text] = rest;
-  if (text === undefined) throw new CommandProblem('pgrep: usage: pgrep [-acflx] PATTERN', 2);
+  if (text === undefined) throw new CommandError('pgrep: usage: pgrep [-acflx] PATTERN', 2);
   const pattern = regexOf(flags.has('x') ? `^(?:${text})$` : text);
   const found = membersOf(frame).filter(({ command }) => pattern.test(flags.has('f') ? command : 'etcd'));
   const lines = found.map(({ pid, command }) => `${pid}${flags.has('a') ? ` ${command}` : flags.has('l') ? ' etcd' : ''}\n`);

@@ -1,10 +1,10 @@
 /** `read`: a line of the input, cut into variables. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { NAME } from '#terminal/shell/commands/declare.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { print, type Frame } from '#terminal/shell/frame.ts';
+import { print, type ExecContext } from '#terminal/shell/frame.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { putArray, setVariable, variable } from '#terminal/shell/state.ts';
 import { readLine } from '#terminal/shell/streams.ts';
@@ -16,7 +16,7 @@ import { bytesOfText } from '#base/bytes.ts';
 const TIMED_OUT = 142;
 const INPUT_LOOKS_MICROS = 50_000;
 
-function* comesWithin<W>({ state }: Frame<W>, input: Pipe, micros: number): Task<boolean, W> {
+function* comesWithin<W>({ state }: ExecContext<W>, input: Pipe, micros: number): Task<boolean, W> {
   for (let left = micros; left > 0 && !input.isReadable; left -= INPUT_LOOKS_MICROS)
     yield* state.shared.host.sleep(Math.min(left, INPUT_LOOKS_MICROS));
   return input.isReadable;
@@ -29,7 +29,7 @@ export const read: ShellCommand = function* (frame, args) {
   if (prompt !== '' && frame.streams.typed) yield* print(frame, prompt);
   const number = Number(flags.get('u') ?? '0');
   const input = number === 0 ? frame.streams.stdin : frame.streams.more?.get(number);
-  if (!(input instanceof Pipe)) throw new CommandProblem(`read: ${number}: invalid file descriptor: Bad file descriptor`);
+  if (!(input instanceof Pipe)) throw new CommandError(`read: ${number}: invalid file descriptor: Bad file descriptor`);
   if (flags.get('t') === '0') return input.isReadable ? 0 : 1;
   if (flags.has('t') && !(yield* comesWithin(frame, input, spanMicros(flags.get('t') ?? '') ?? 0))) return TIMED_OUT;
   const delimiter = flags.get('d');
@@ -55,7 +55,7 @@ export const read: ShellCommand = function* (frame, args) {
   const isArray = flags.has('a');
   const pieces = fieldsOf(taken.match(flags.has('r') ? /[^]/g : /\\?[^]/g) ?? [], separators, isArray ? Infinity : wanted.length);
   for (const [i, name] of wanted.entries()) {
-    if (!NAME.test(name)) throw new CommandProblem(`read: ${name}: not a valid identifier`);
+    if (!NAME.test(name)) throw new CommandError(`read: ${name}: not a valid identifier`);
     if (isArray) {
       const array = new ShellArray(false);
       array.append(pieces);

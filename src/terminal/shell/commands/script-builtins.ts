@@ -2,9 +2,9 @@
 
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { ShellArray } from '#terminal/shell/words/arrays.ts';
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { complain } from '#terminal/shell/frame.ts';
+import { printError } from '#terminal/shell/frame.ts';
 import { putArray, setVariable, variable } from '#terminal/shell/state.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { textOfBytes } from '#base/bytes.ts';
@@ -13,7 +13,7 @@ import { textOfBytes } from '#base/bytes.ts';
 export const getopts: ShellCommand = function* (frame, args) {
   const { state } = frame;
   const [letters, name, ...given] = args;
-  if (letters === undefined || name === undefined) throw new CommandProblem('getopts: usage: getopts optstring name [arg ...]', 2);
+  if (letters === undefined || name === undefined) throw new CommandError('getopts: usage: getopts optstring name [arg ...]', 2);
   const words = given.length > 0 ? given : state.args;
   const index = Number(variable(state, 'OPTIND') ?? '1') || 1;
   const at = Number(variable(state, 'OPTPOS') ?? '1') || 1;
@@ -37,7 +37,7 @@ export const getopts: ShellCommand = function* (frame, args) {
   if (place < 0) {
     setVariable(state, name, '?');
     if (isQuiet) setVariable(state, 'OPTARG', letter);
-    else yield* complain(frame, `${state.name}: illegal option -- ${letter}\n`);
+    else yield* printError(frame, `${state.name}: illegal option -- ${letter}\n`);
   } else if (letters[place + 1] === ':') {
     const value = isLast ? words[index] : word.slice(at + 1);
     goTo(isLast ? index + 2 : index + 1, 1);
@@ -45,7 +45,7 @@ export const getopts: ShellCommand = function* (frame, args) {
     else {
       setVariable(state, name, isQuiet ? ':' : '?');
       if (isQuiet) setVariable(state, 'OPTARG', letter);
-      else yield* complain(frame, `${state.name}: option requires an argument -- ${letter}\n`);
+      else yield* printError(frame, `${state.name}: option requires an argument -- ${letter}\n`);
     }
   }
   return 0;

@@ -6,7 +6,7 @@ import { flagList, USAGE } from '#terminal/etcd-flags/help.ts';
 import { loadingLine, prepare, startFromFile, type Preparation, type ServerStart } from '#terminal/etcd-flags/start.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { sentence } from '#terminal/shell/words/file-words.ts';
-import { complain, print, type Frame } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
 import { environment } from '#terminal/shell/state.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 
@@ -16,7 +16,7 @@ const PROXIES = new Set(['gateway', 'grpc-proxy']);
 export const etcdCommand: ShellCommand = function* (frame, args) {
   const [first = ''] = args;
   if (PROXIES.has(first)) {
-    yield* complain(frame, `etcd ${first}: there are no proxies here; clients reach every member directly\n`);
+    yield* printError(frame, `etcd ${first}: there are no proxies here; clients reach every member directly\n`);
     return 1;
   }
   const { state } = frame;
@@ -24,7 +24,7 @@ export const etcdCommand: ShellCommand = function* (frame, args) {
   const prepared = orProblem([], () => prepare(args, environment(state, {}), { cwd: state.cwd, profile }));
   switch (prepared.type) {
     case 'help':
-      yield* complain(frame, USAGE);
+      yield* printError(frame, USAGE);
       yield* print(frame, `\n${flagList(profile)}`);
       return 0;
     case 'version':
@@ -46,7 +46,7 @@ function orProblem(lines: ServerStart['lines'], step: () => Preparation): Prepar
   }
 }
 
-function* fromFile<W>(frame: Frame<W>, path: string): Task<ServerStart, W> {
+function* fromFile<W>(frame: ExecContext<W>, path: string): Task<ServerStart, W> {
   const { state } = frame;
   const answer = yield* state.shared.host.file({ type: 'read', path: resolvePath(path, state.cwd) });
   const lines = [loadingLine(path)];
@@ -61,16 +61,16 @@ function* fromFile<W>(frame: Frame<W>, path: string): Task<ServerStart, W> {
   return done.start;
 }
 
-function* serve<W>(frame: Frame<W>, args: readonly string[], start: ServerStart): Task<number, W> {
+function* serve<W>(frame: ExecContext<W>, args: readonly string[], start: ServerStart): Task<number, W> {
   const { host } = frame.state.shared;
   const { outcome } = start;
   if (outcome.type === 'problem' && outcome.problem.kind === 'usage') {
-    yield* complain(frame, `${outcome.problem.message}\n${USAGE}`);
+    yield* printError(frame, `${outcome.problem.message}\n${USAGE}`);
     return 2;
   }
-  for (const note of start.notes) yield* complain(frame, `# ${note}`);
+  for (const note of start.notes) yield* printError(frame, `# ${note}`);
   if (host.serve === undefined) {
-    yield* complain(frame, 'etcd: a member is started by the terminal itself, not by a program in it\n');
+    yield* printError(frame, 'etcd: a member is started by the terminal itself, not by a program in it\n');
     return 1;
   }
   const code = yield* host.serve({ start, args, streams: frame.streams }, frame.state.group);

@@ -1,9 +1,9 @@
 /** `set`, `shopt`, `umask` and `ulimit`: the shell's settings and its arguments. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { complain, print } from '#terminal/shell/frame.ts';
+import { printError, print } from '#terminal/shell/frame.ts';
 import { PLAIN_AMPERSAND } from '#terminal/shell/words/parameter.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 
@@ -64,9 +64,9 @@ export const setOptions: ShellCommand = function* (frame, args) {
       }
       if (sign === '+' && /^(?:keyword|noexec|onecmd)$/.test(name ?? '')) continue; // they are never on
       const option = name === undefined ? letter : Object.hasOwn(NAMES, name) ? NAMES[name] : undefined;
-      if (option === undefined) throw new CommandProblem(`set: ${name ?? ''}: invalid option name`, 2);
+      if (option === undefined) throw new CommandError(`set: ${name ?? ''}: invalid option name`, 2);
       if (sign + option === '+B') throw unsupported('set', '+B', 'quote the braces');
-      if (sign + option === '-v') yield* complain(frame, 'set: -v shows nothing here: use -x\n');
+      if (sign + option === '-v') yield* printError(frame, 'set: -v shows nothing here: use -x\n');
       if (sign === '-') state.options.add(option);
       else state.options.delete(option);
     }
@@ -103,7 +103,7 @@ export const shopt: ShellCommand = function* (frame, args) {
     else if (name === 'patsub_replacement') options[flags.has('u') ? 'add' : 'delete'](PLAIN_AMPERSAND);
     else if (flags.has('u')) options.delete(name);
     else if (SHOPT_DONE.includes(name) || SHOPT_HARMLESS.test(name) || SHOPT_USUAL.test(name)) options.add(name);
-    else if (SHOPT_RARE.test(name)) yield* complain(frame, `shopt: ${name} changes nothing here\n`);
+    else if (SHOPT_RARE.test(name)) yield* printError(frame, `shopt: ${name} changes nothing here\n`);
     else throw unsupported('shopt', name, `there are ${SHOPT_DONE.join(' ')}`);
   }
   return changes || rest.every(isOn) ? 0 : 1;

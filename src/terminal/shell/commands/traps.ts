@@ -1,9 +1,9 @@
 /** `trap`: what a script does when it ends or is interrupted. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { print, type Frame } from '#terminal/shell/frame.ts';
+import { print, type ExecContext } from '#terminal/shell/frame.ts';
 import { ExitShell } from '#terminal/shell/leave.ts';
 import { endFed } from '#terminal/shell/redirect.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
@@ -36,7 +36,7 @@ const KNOWN = new Set([...Object.values(NUMBERS), 'ERR', 'DEBUG', 'RETURN']);
 
 export const signalName = (word: string, tool = 'trap'): string => {
   const name = NUMBERS[word] ?? word.toUpperCase().replace(/^SIG/, '');
-  if (!KNOWN.has(name)) throw new CommandProblem(`${tool}: ${word}: invalid signal specification`);
+  if (!KNOWN.has(name)) throw new CommandError(`${tool}: ${word}: invalid signal specification`);
   return name;
 };
 
@@ -47,7 +47,7 @@ export const signalCode = (name: string): number => 128 + Number(Object.keys(NUM
 export const deliveredAs = (name: string): 'INT' | 'KILL' | 'TERM' => (name === 'INT' || name === 'KILL' ? name : 'TERM');
 
 /** `kill $$`. @returns whether the script was still there */
-export function signalScript<W>({ state }: Frame<W>, name: string): boolean {
+export function signalScript<W>({ state }: ExecContext<W>, name: string): boolean {
   const { script } = state;
   if (script === undefined) throw unsupported('kill', "a signal to the terminal's shell", 'use exit, or timeout');
   if (script.hasEnded) return false;
@@ -63,7 +63,7 @@ export function signalScript<W>({ state }: Frame<W>, name: string): boolean {
 }
 
 /** Between two commands of a script: the signals that it sent itself take effect. */
-export function* takeSignals<W>(frame: Frame<W>): Task<void, W> {
+export function* takeSignals<W>(frame: ExecContext<W>): Task<void, W> {
   const { script, traps } = frame.state;
   if (script?.state !== frame.state) return;
   for (const name of script.pending) {
@@ -88,7 +88,7 @@ export const trap: ShellCommand = function* (frame, args) {
   if (names.length === 0) traps.delete(signalName(text));
   for (const name of names.map((word) => signalName(word))) {
     if (text === '-') traps.delete(name);
-    else if (name === 'DEBUG') throw new CommandProblem('trap: DEBUG is not supported here: `set -x` shows each command');
+    else if (name === 'DEBUG') throw new CommandError('trap: DEBUG is not supported here: `set -x` shows each command');
     else traps.set(name, text);
   }
   return 0;
@@ -98,7 +98,7 @@ export const trap: ShellCommand = function* (frame, args) {
  * Runs a shell or a subshell to its end, and then what it trapped: a signal, and its exit in any case.
  * @param frame with its own state
  */
-export function* withTraps<W>(frame: Frame<W>, run: () => Task<number, W>): Task<number, W> {
+export function* withTraps<W>(frame: ExecContext<W>, run: () => Task<number, W>): Task<number, W> {
   const { state } = frame;
   let code = 0;
   let interrupted: Interrupted | undefined;
@@ -128,7 +128,7 @@ export function* withTraps<W>(frame: Frame<W>, run: () => Task<number, W>): Task
 }
 
 /** Runs a text as a shell of its own, which `$$` means. @param frame with a new state */
-export function* runScript<W>(frame: Frame<W>, text: string, title: string): Task<number, W> {
+export function* runScript<W>(frame: ExecContext<W>, text: string, title: string): Task<number, W> {
   const { state } = frame;
   const { group } = state;
   const script = { state, pending: new Set<string>(), hasEnded: false };
@@ -147,6 +147,6 @@ export function* runScript<W>(frame: Frame<W>, text: string, title: string): Tas
 }
 
 /** What `exec > >(…)` has begun ends with the script. */
-function* endLasting<W>(frame: Frame<W>): Task<void, W> {
+function* endLasting<W>(frame: ExecContext<W>): Task<void, W> {
   for (const streams of frame.state.lasting.values()) yield* endFed(streams, frame);
 }

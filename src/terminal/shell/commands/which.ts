@@ -2,7 +2,7 @@
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { complain, print } from '#terminal/shell/frame.ts';
+import { printError, print } from '#terminal/shell/frame.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 
 /** @param isOwn whether a name is a command of the shell */
@@ -19,7 +19,7 @@ export const whichCommand = (isOwn: (name: string) => boolean, isBuiltin: (name:
       const isScript = name !== bare && (yield* shared.host.file({ type: 'list', path: resolvePath(name, cwd) })).type === 'names';
       if (kind === 'file' && !shared.host.programs.includes(bare) && !isOwn(bare) && !isScript) {
         code = 1;
-        if (isTold || tool === 'hash') yield* complain(frame, `${tool}: ${name}: not found\n`);
+        if (isTold || tool === 'hash') yield* printError(frame, `${tool}: ${name}: not found\n`);
       } else if (tool !== 'hash' && !flags.has('s')) {
         const path = kind === 'file' && name === bare ? `/usr/bin/${name}` : name;
         const what = { function: 'a function', builtin: 'a shell builtin', file: path }[kind];

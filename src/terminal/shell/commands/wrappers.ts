@@ -1,11 +1,11 @@
 /** Commands that run another command: sudo, env, nohup, time, timeout, watch, sh. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, splitAssignments } from '#terminal/shell/commands/options.ts';
 import { SET_LETTERS, setOptions } from '#terminal/shell/commands/set-options.ts';
-import { complain, type Frame, print } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext, print } from '#terminal/shell/frame.ts';
 import { empty, openFile } from '#terminal/shell/redirect.ts';
 import { guarded } from '#terminal/shell/problem.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
@@ -21,7 +21,7 @@ import { EMPTY_BYTES, textOfBytes } from '#base/bytes.ts';
 import { quoteWords } from '#base/text/shell-quote.ts';
 
 /** Runs a command that nobody waits for. */
-const detach = <W>(frame: Frame<W>, argv: readonly string[]): Task<number, W> =>
+const detach = <W>(frame: ExecContext<W>, argv: readonly string[]): Task<number, W> =>
   frame.script(`(${quoteWords(['env', ...argv])} & disown)`, frame, 'sh');
 
 const setsid: ShellCommand = function* (frame, args) {
@@ -58,10 +58,10 @@ const env: ShellCommand = function* (frame, args) {
 
 const nohup: ShellCommand = function* (frame, given) {
   const args = readOptions('nohup', given, '+').rest;
-  if (args.length === 0) throw new CommandProblem('nohup: missing operand', 125);
+  if (args.length === 0) throw new CommandError('nohup: missing operand', 125);
   const { stdout, stderr } = frame.streams;
   if (stdout.type !== 'direct' || !stdout.terminal) return yield* frame.command(args, frame);
-  yield* complain(frame, "nohup: ignoring input and appending output to 'nohup.out'\n");
+  yield* printError(frame, "nohup: ignoring input and appending output to 'nohup.out'\n");
   const opened = yield* openFile('nohup.out', true, frame);
   yield* empty(opened, frame);
   const file = { type: 'file', file: opened } as const;
@@ -85,13 +85,13 @@ const exec: ShellCommand = function* (frame, args) {
   throw new ExitShell(code);
 };
 
-function* timeout<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
+function* timeout<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, W> {
   const { flags, rest } = readOptions('timeout', args, '+vs:k:', 'signal=s kill-after=k verbose=v preserve-status foreground');
   const [span = '', ...argv] = rest;
   const sent = signalName(flags.get('s') ?? 'TERM', 'timeout');
   const grace = spanMicros(flags.get('k') ?? '');
   const micros = spanMicros(span);
-  if (micros === undefined || argv.length === 0) throw new CommandProblem(`timeout: invalid time interval '${span}'`, 125);
+  if (micros === undefined || argv.length === 0) throw new CommandError(`timeout: invalid time interval '${span}'`, 125);
   const { shared, group } = frame.state;
   const own = shared.scheduler.newGroup('timeout');
   const state = fork(frame.state, own);
@@ -105,7 +105,7 @@ function* timeout<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> 
       if (micros === 0) return 0;
       yield* shared.host.sleep(micros);
       isLate = true;
-      if (flags.has('v')) yield* complain(frame, `timeout: sending signal ${sent} to command '${argv[0] ?? ''}'\n`);
+      if (flags.has('v')) yield* printError(frame, `timeout: sending signal ${sent} to command '${argv[0] ?? ''}'\n`);
       shared.scheduler.signal(own, deliveredAs(sent), signalCode(sent));
       if (grace === undefined) return 0;
       yield* shared.host.sleep(grace);
@@ -135,7 +135,7 @@ const watch: ShellCommand = function* (frame, args) {
     'interval=n differences=d no-title=t color=c precise=p exec=x errexit=e',
   );
   const every = spanMicros(flags.get('n') ?? '2');
-  if (words.length === 0 || every === undefined || every <= 0) throw new CommandProblem('watch: usage: watch [-n SECONDS] COMMAND', 1);
+  if (words.length === 0 || every === undefined || every <= 0) throw new CommandError('watch: usage: watch [-n SECONDS] COMMAND', 1);
   for (let round = 0; round < WATCH_ROUNDS_MAX; round++) {
     if (!flags.has('t')) yield* print(frame, `Every ${(every / 1e6).toFixed(1)}s: ${words.join(' ')}\n\n`);
     const code = yield* frame.script(flags.has('x') ? quoteWords(words) : words.join(' '), { ...frame, state: fork(frame.state) }, 'watch');
@@ -157,12 +157,12 @@ const flock: ShellCommand = function* (frame, args) {
     'nonblock=n nb=n timeout=w wait=w exclusive=x unlock=u close=o no-fork=F',
   );
   const [name = '', first, ...rest] = words;
-  if (name === '') throw new CommandProblem('flock: requires file descriptor, file or directory', 64);
+  if (name === '') throw new CommandError('flock: requires file descriptor, file or directory', 64);
   const { host, locks } = frame.state.shared;
   const isNumber = /^\d+$/.test(name);
   const sink = isNumber ? frame.streams.more?.get(Number(name)) : undefined;
   if (isNumber && (sink === undefined || !('type' in sink) || sink.type !== 'file'))
-    throw new CommandProblem(`flock: ${name}: Bad file descriptor`, 65);
+    throw new CommandError(`flock: ${name}: Bad file descriptor`, 65);
   const file = sink !== undefined && 'type' in sink && sink.type === 'file' ? sink.file : yield* openFile(name, true, frame);
   if (flags.has('u')) {
     locks.delete(file.path);
@@ -186,7 +186,7 @@ const flock: ShellCommand = function* (frame, args) {
 };
 
 /** `sh -c TEXT`, `sh FILE`, `sh` with a script as its input. */
-function* sh<W>(frame: Frame<W>, args: readonly string[], name: string): Task<number, W> {
+function* sh<W>(frame: ExecContext<W>, args: readonly string[], name: string): Task<number, W> {
   const { flags, all, rest } = readOptions(
     name,
     args,
@@ -203,7 +203,7 @@ function* sh<W>(frame: Frame<W>, args: readonly string[], name: string): Task<nu
   const letters = Array.from(SET_LETTERS).flatMap((letter) => (flags.has(letter) ? `-${letter}` : []));
   yield* setOptions({ ...frame, state }, [...letters, ...all('o').flatMap((option) => ['-o', option]), '--'], 'set');
   const run = function* (text: string, title: string, words: readonly string[]): Task<number, W> {
-    if (flags.has('n') && (parse(text).errors ?? []).length > 0) throw new CommandProblem(`${title}: syntax error`, 2);
+    if (flags.has('n') && (parse(text).errors ?? []).length > 0) throw new CommandError(`${title}: syntax error`, 2);
     if (flags.has('n')) return 0;
     state.args = words;
     state.name = title;
@@ -211,17 +211,17 @@ function* sh<W>(frame: Frame<W>, args: readonly string[], name: string): Task<nu
   };
   const [first] = rest;
   if (flags.has('c')) {
-    if (first === undefined) throw new CommandProblem(`${name}: -c: option requires an argument`, 2);
+    if (first === undefined) throw new CommandError(`${name}: -c: option requires an argument`, 2);
     return yield* run(first, rest[1] ?? name, rest.slice(2));
   }
   if (first !== undefined && first !== '-' && !flags.has('s')) {
     const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(first, frame.state.cwd) });
     if (answer.type !== 'data')
-      throw new CommandProblem(`${name}: ${first}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`, 127);
+      throw new CommandError(`${name}: ${first}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`, 127);
     return yield* run(textOfBytes(answer.data), first, rest.slice(1));
   }
   if (frame.streams.typed) {
-    yield* complain(frame, `${name}: this is a shell already\n`);
+    yield* printError(frame, `${name}: this is a shell already\n`);
     return 0;
   }
   return yield* run(textOfBytes(yield* readAll(frame.streams.stdin)), name, rest);

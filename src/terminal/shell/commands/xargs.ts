@@ -1,7 +1,7 @@
 /** `xargs`: the words of the input as arguments of a command. Commands run one after the other, whatever `-P` says. */
 
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { complain, type Frame } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext } from '#terminal/shell/frame.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
@@ -16,7 +16,7 @@ const SOME_FAILED = 123;
 
 const unquoted = (word: string): string => word.replace(/"([^"]*)"|'([^']*)'|\\(.)/g, '$1$2$3');
 
-export function* xargs<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
+export function* xargs<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, W> {
   const { flags, all, rest } = readOptions('xargs', args, '+0rti::I:n:L:d:P:a:', LONG);
   const command = rest.length === 0 ? ['echo'] : rest;
   const per = Math.max(1, Number(flags.get('n') ?? flags.get('L') ?? ARGUMENTS_MAX) || 1);
@@ -40,7 +40,7 @@ export function* xargs<W>(frame: Frame<W>, args: readonly string[]): Task<number
   let code = 0;
   const run = function* (argv: readonly string[]): Task<void, W> {
     if (code > SOME_FAILED) return;
-    if (flags.has('t')) yield* complain(frame, `${argv.join(' ')}\n`);
+    if (flags.has('t')) yield* printError(frame, `${argv.join(' ')}\n`);
     const ended = yield* frame.command(['command', ...argv], quiet);
     if (ended !== 0) code = ended === 255 ? 124 : ended === 127 && !(argv[0] ?? '').endsWith('sh') ? ended : SOME_FAILED;
   };

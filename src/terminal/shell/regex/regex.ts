@@ -1,6 +1,6 @@
 /** Regular expressions of the shell and its tools. Of the leftmost matches POSIX takes the longest, Perl the first. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { beginningOf } from '#terminal/shell/regex/beginning.ts';
 import { Compiled, type Dialect } from '#terminal/shell/regex/compile.ts';
 import { Search, widthAt, type Marks } from '#terminal/shell/regex/search.ts';
@@ -126,10 +126,10 @@ export function tryRegex(source: string, dialect: Dialect, flags = ''): Regex | 
   return KNOWN.get(key);
 }
 
-/** @throws CommandProblem */
+/** @throws CommandError */
 export function regexOf(source: string, dialect: Dialect = 'posix', flags = ''): Regex {
   const regex = tryRegex(source, dialect, flags);
-  if (regex === undefined) throw new CommandProblem(`${source}: invalid regular expression, or one that is not supported here`, 2);
+  if (regex === undefined) throw new CommandError(`${source}: invalid regular expression, or one that is not supported here`, 2);
   return regex;
 }
 

@@ -4,7 +4,7 @@
  * would reach them: all work is counted.
  */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { Compiled, Step } from '#terminal/shell/regex/compile.ts';
 
 const WORK_MAX = 40_000_000;
@@ -44,7 +44,7 @@ export class Search {
 
   #spend(work: number): void {
     this.#work.done += work;
-    if (this.#work.done > WORK_MAX) throw new CommandProblem('this pattern could take forever on this text: use a simpler one', 2);
+    if (this.#work.done > WORK_MAX) throw new CommandError('this pattern could take forever on this text: use a simpler one', 2);
   }
 
   #isFirstPass(fork: number, at: number, marks: Marks): boolean {
@@ -102,7 +102,7 @@ export class Search {
     return ends;
   }
 
-  /** @returns the marks of the match that was enough @throws CommandProblem */
+  /** @returns the marks of the match that was enough @throws CommandError */
   follow(first: Step, from: number, given: Marks, accept: Accept): Marks | undefined {
     const text = this.#text;
     const ways = [{ step: first, at: from, marks: given }];

@@ -6,10 +6,10 @@ import { isExcluded } from '#terminal/shell/words/pattern.ts';
 import { formatDate } from '#terminal/text/dates.ts';
 import { isGzip } from '#base/files/is-gzip.ts';
 import { gzipSync } from 'fflate';
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { complain, type Frame, print } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext, print } from '#terminal/shell/frame.ts';
 import { sentence } from '#terminal/shell/words/file-words.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
@@ -29,7 +29,7 @@ function unpacked(tool: string, name: string, data: Bytes): Bytes {
   const result = isGzip(data) ? unpack(data, UNPACKED_BYTES_MAX) : undefined;
   if (result?.type === 'ok') return result.bytes;
   if (result?.type === 'error' && result.problem.type === 'empty') return EMPTY_BYTES;
-  throw new CommandProblem(`${tool}: ${name}: ${result === undefined ? 'not in gzip format' : 'unexpected end of file'}`);
+  throw new CommandError(`${tool}: ${name}: ${result === undefined ? 'not in gzip format' : 'unexpected end of file'}`);
 }
 
 /** `gzip`, `gunzip` and `zcat`: a file takes the place of the other, unless `-c` or `-k` says otherwise. */
@@ -57,7 +57,7 @@ const gzip: ShellCommand = function* (frame, args, tool) {
         : answer.type === 'error'
           ? `${name}: ${sentence(answer.message)}`
           : `${name} is a directory -- ignored`;
-      yield* complain(frame, `${tool}: ${why}\n`);
+      yield* printError(frame, `${tool}: ${why}\n`);
       if (!isUnpacking || flags.has('t')) code = 1;
       continue;
     }
@@ -67,11 +67,11 @@ const gzip: ShellCommand = function* (frame, args, tool) {
       yield* print(frame, data);
       continue;
     }
-    if (isUnpacking && !name.endsWith('.gz')) throw new CommandProblem(`${tool}: ${name}: unknown suffix -- ignored`, 2);
+    if (isUnpacking && !name.endsWith('.gz')) throw new CommandError(`${tool}: ${name}: unknown suffix -- ignored`, 2);
     const made = isUnpacking ? path.slice(0, -3) : `${path}.gz`;
-    if (!flags.has('f') && (yield* exists(frame, made))) throw new CommandProblem(`${tool}: ${made} already exists; not overwritten`, 2);
+    if (!flags.has('f') && (yield* exists(frame, made))) throw new CommandError(`${tool}: ${made} already exists; not overwritten`, 2);
     yield* writeWhole(frame, tool, made, data);
-    if (flags.has('v')) yield* complain(frame, `${name}: -- created ${made}\n`);
+    if (flags.has('v')) yield* printError(frame, `${name}: -- created ${made}\n`);
     yield* setTime(frame, made, yield* changedAt(frame, path));
     if (!flags.has('k')) yield* ask(frame, { type: 'remove', path, recursive: false });
   }
@@ -107,7 +107,7 @@ function memberBytes({ name, isFolder, data }: Member, seconds: number): Bytes {
   return concatBytes([header, data, new Uint8Array((BLOCK - (data.length % BLOCK)) % BLOCK)]);
 }
 
-const notAnArchive = (): CommandProblem => new CommandProblem('tar: This does not look like a tar archive', 2);
+const notAnArchive = (): CommandError => new CommandError('tar: This does not look like a tar archive', 2);
 
 function membersOf(archive: Bytes): readonly Member[] {
   if (archive.length % BLOCK !== 0) throw notAnArchive();
@@ -118,7 +118,7 @@ function membersOf(archive: Bytes): readonly Member[] {
     if (!text(at, 257, 6).startsWith('ustar')) throw notAnArchive();
     const size = parseInt(text(at, 124, 12), 8) || 0;
     if (size < 0 || parseInt(text(at, 148, 8), 8) !== headerChecksum(archive.subarray(at, at + BLOCK))) throw notAnArchive();
-    if (at + BLOCK + size > archive.length) throw new CommandProblem('tar: Unexpected EOF in archive', 2);
+    if (at + BLOCK + size > archive.length) throw new CommandError('tar: Unexpected EOF in archive', 2);
     const prefix = text(at, 345, 155);
     const type = text(at, 156, 1);
     const name = `${prefix === '' ? '' : `${prefix}/`}${text(at, 0, 100)}`;
@@ -135,12 +135,12 @@ function membersOf(archive: Bytes): readonly Member[] {
 }
 
 /** A file, or a folder with all that is in it. */
-function* gather<W>(frame: Frame<W>, folder: string, name: string, keepsRoot: boolean): Task<readonly Member[], W> {
+function* gather<W>(frame: ExecContext<W>, folder: string, name: string, keepsRoot: boolean): Task<readonly Member[], W> {
   const path = resolvePath(name, folder);
   const answer = yield* ask(frame, { type: 'list', path });
   if (answer.type !== 'names') {
     const why = answer.type === 'error' ? sentence(answer.message) : 'cannot be read';
-    throw new CommandProblem(`tar: ${name}: Cannot stat: ${why}\ntar: Exiting with failure status due to previous errors`, 2);
+    throw new CommandError(`tar: ${name}: Cannot stat: ${why}\ntar: Exiting with failure status due to previous errors`, 2);
   }
   const shown = name.replace(/^\/+/, keepsRoot ? '/' : '').replace(/(?<=^\/|[^/])\/+$/, '');
   if (!answer.folder) {
@@ -175,7 +175,7 @@ const tar: ShellCommand = function* (frame, args) {
   const path = resolvePath(file, frame.state.cwd);
   const list = (members: readonly Member[]): string => members.map(({ name }) => `${name}\n`).join('');
   if (flags.has('c')) {
-    if (rest.length === 0) throw new CommandProblem('tar: Cowardly refusing to create an empty archive', 2);
+    if (rest.length === 0) throw new CommandError('tar: Cowardly refusing to create an empty archive', 2);
     if (flags.has('j') || flags.has('J')) throw unsupported('tar', 'packing with -j or -J', 'use -z');
     if (each('C').length > 1) throw unsupported('tar', 'a second -C', 'copy the files into one folder');
     const members: Member[] = [];
@@ -185,7 +185,7 @@ const tar: ShellCommand = function* (frame, args) {
     const seconds = Math.floor((host.epochMillis() + host.now() / 1000) / 1000);
     const archive = concatBytes([...members.map((member) => memberBytes(member, seconds)), new Uint8Array(2 * BLOCK)]);
     const data = flags.has('z') ? packed(archive) : archive;
-    if (flags.has('v')) yield* (isPlain ? complain : print)(frame, list(members));
+    if (flags.has('v')) yield* (isPlain ? printError : print)(frame, list(members));
     if (isPlain) yield* print(frame, data);
     else yield* writeWhole(frame, 'tar', path, data);
     if (flags.has('remove-files'))
@@ -193,14 +193,14 @@ const tar: ShellCommand = function* (frame, args) {
         yield* ask(frame, { type: 'remove', path: resolvePath(name, rest[0]?.startsWith('/') === true ? '/' : folder), recursive: false });
     return 0;
   }
-  if (!flags.has('x') && !flags.has('t')) throw new CommandProblem("tar: You must specify one of the '-ctx' options", 2);
+  if (!flags.has('x') && !flags.has('t')) throw new CommandError("tar: You must specify one of the '-ctx' options", 2);
   const answer = isPlain
     ? ({ type: 'data', data: yield* readAll(frame.streams.stdin) } as const)
     : yield* ask(frame, { type: 'read', path });
   if (answer.type !== 'data') {
     // What a tutorial unpacks was never fetched; a backup that is checked has to be there.
-    if (flags.has('t')) throw new CommandProblem(`tar: ${file}: Cannot open: No such file or directory`, 2);
-    yield* complain(frame, `tar: ${NOTHING_TO_UNPACK}\n`);
+    if (flags.has('t')) throw new CommandError(`tar: ${file}: Cannot open: No such file or directory`, 2);
+    yield* printError(frame, `tar: ${NOTHING_TO_UNPACK}\n`);
     return 0;
   }
   const all = membersOf(isGzip(answer.data) ? unpacked('tar', file, answer.data) : answer.data).filter(
@@ -210,7 +210,7 @@ const tar: ShellCommand = function* (frame, args) {
     rest.length === 0
       ? all
       : all.filter(({ name }) => rest.some((one) => name === one || name.startsWith(`${one.replace(/(?<!\/)\/+$/, '')}/`)));
-  if (members.length === 0 && rest.length > 0) throw new CommandProblem(`tar: ${rest.join(' ')}: Not found in archive`, 2);
+  if (members.length === 0 && rest.length > 0) throw new CommandError(`tar: ${rest.join(' ')}: Not found in archive`, 2);
   if (flags.has('t') || flags.has('v'))
     yield* print(frame, flags.has('t') && flags.has('v') ? members.map(longLine).join('') : list(members));
   if (flags.has('O')) yield* print(frame, concatBytes(members.map(({ data }) => data)));
@@ -224,8 +224,7 @@ const tar: ShellCommand = function* (frame, args) {
       .join('/');
     if (place === '') continue;
     const target = resolvePath(flags.has('P') ? place : `./${place}`, folder);
-    if (flags.has('k') && !isFolder && (yield* exists(frame, target)))
-      throw new CommandProblem(`tar: ${place}: Cannot open: File exists`, 2);
+    if (flags.has('k') && !isFolder && (yield* exists(frame, target))) throw new CommandError(`tar: ${place}: Cannot open: File exists`, 2);
     yield* ask(frame, { type: 'mkdir', path: isFolder ? target : resolvePath('..', target), parents: true });
     if (!isFolder) yield* writeWhole(frame, 'tar', target, data);
   }

@@ -1,6 +1,6 @@
 /** Tools that make bytes: seq, yes, base64. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { spend } from '#terminal/shell/loop.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
@@ -27,16 +27,16 @@ const seq: ShellCommand = function* (frame, args) {
   const [width, separator = '\n', form] = [flags.has('w'), flags.get('s'), flags.get('f')];
   const numbers = words.map(Number);
   if (words.length === 0 || words.length > 3 || numbers.some((n) => !Number.isFinite(n)))
-    throw new CommandProblem(
+    throw new CommandError(
       words.length === 0
         ? 'seq: missing operand'
         : `seq: invalid floating point argument: '${words.find((w) => !Number.isFinite(Number(w))) ?? words[3] ?? ''}'`,
     );
   const [first = 1, step = 1, last = 1] =
     numbers.length === 1 ? [1, 1, numbers[0]] : numbers.length === 2 ? [numbers[0], 1, numbers[1]] : numbers;
-  if (step === 0) throw new CommandProblem("seq: invalid Zero increment value: '0'");
+  if (step === 0) throw new CommandError("seq: invalid Zero increment value: '0'");
   const count = Math.floor((last - first) / step + 1e-9) + 1;
-  if (count > SEQUENCE_MAX) throw new CommandProblem(`seq: at most ${SEQUENCE_MAX} numbers here`);
+  if (count > SEQUENCE_MAX) throw new CommandError(`seq: at most ${SEQUENCE_MAX} numbers here`);
   const digits = Math.max(0, ...words.slice(0, -1).map((w) => (w.split('.')[1] ?? '').length));
   const text = (i: number): string =>
     form === undefined ? (first + i * step).toFixed(digits) : textOfBytes(format(form, [String(first + i * step)]));
@@ -70,7 +70,7 @@ const base64Tool: ShellCommand = function* (frame, args) {
         .replace(flags.has('i') ? /[^A-Za-z\d+/=]/g : /\s/g, '')
         .split(/(?<==)(?!=)/)) {
         const decoded = fromBase64(value);
-        if (decoded.type !== 'ok') throw new CommandProblem('base64: invalid input');
+        if (decoded.type !== 'ok') throw new CommandError('base64: invalid input');
         yield* print(frame, decoded.bytes);
       }
       continue;

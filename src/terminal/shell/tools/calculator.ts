@@ -1,9 +1,9 @@
 /** `bc` and `expr`: numbers for scripts. bc keeps decimals as POSIX says: a quotient has `scale` of them. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { complain, print } from '#terminal/shell/frame.ts';
+import { printError, print } from '#terminal/shell/frame.ts';
 import { extendedOf, regexOf } from '#terminal/shell/regex/regex.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { openInputs } from '#terminal/shell/tools/inputs.ts';
@@ -212,14 +212,14 @@ const bc: ShellCommand = function* (frame, args) {
       for (const line of machine.lines()) yield* print(frame, line);
     } catch (error) {
       if (!(error instanceof BcProblem)) throw error;
-      yield* complain(frame, `(standard_in) 1: ${error.message}\n`);
+      yield* printError(frame, `(standard_in) 1: ${error.message}\n`);
     }
   }
   return missing > 0 ? 1 : 0;
 };
 
 const LEVELS: readonly (readonly string[])[] = [['|'], ['&'], ['=', '==', '!=', '<', '<=', '>', '>='], ['+', '-'], ['*', '/', '%'], [':']];
-const wrong = (text: string): CommandProblem => new CommandProblem(`expr: ${text}`, 2);
+const wrong = (text: string): CommandError => new CommandError(`expr: ${text}`, 2);
 const isWhole = (text: string): boolean => /^-?\d+$/.test(text);
 
 /** `expr` over its words: each operator and operand is one. */

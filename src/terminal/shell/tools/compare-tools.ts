@@ -1,10 +1,10 @@
 /** Tools that hold files against each other: diff, comm, join, cmp. */
 
 import { diffArrays, structuredPatch } from 'diff';
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { complain, type Frame, print } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext, print } from '#terminal/shell/frame.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { linesOf, openInputs } from '#terminal/shell/tools/inputs.ts';
@@ -18,9 +18,9 @@ interface TwoFiles {
 }
 
 /** The lines of two files; undefined if one cannot be read, which is said. */
-function* readBoth<W>(frame: Frame<W>, tool: string, rest: readonly string[], linesIn = linesOf): Task<TwoFiles | undefined, W> {
+function* readBoth<W>(frame: ExecContext<W>, tool: string, rest: readonly string[], linesIn = linesOf): Task<TwoFiles | undefined, W> {
   const [left, right, ...more] = rest;
-  if (left === undefined || right === undefined || more.length > 0) throw new CommandProblem(`${tool}: two files are needed`, 2);
+  if (left === undefined || right === undefined || more.length > 0) throw new CommandError(`${tool}: two files are needed`, 2);
   const { inputs, missing } = yield* openInputs(frame, tool, [left, right]);
   const [a, b] = inputs;
   if (missing > 0 || a === undefined || b === undefined) return undefined;
@@ -85,7 +85,7 @@ function normal(changes: Changes): string {
   return out;
 }
 
-function unified<W>(frame: Frame<W>, { names, lines }: TwoFiles, context: number): string {
+function unified<W>(frame: ExecContext<W>, { names, lines }: TwoFiles, context: number): string {
   const { host } = frame.state.shared;
   const time = formatDate(host.epochMillis() + Math.floor(host.now() / 1000), host.now(), '%F %T.%N +0000');
   const [a, b] = lines.map((list) => list.map((line) => `${line}\n`.replace(`${NO_NEWLINE}\n`, '')).join(''));
@@ -160,7 +160,7 @@ const join: ShellCommand = function* (frame, args) {
 const cmp: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('cmp', args, 's', 'silent=s quiet=s');
   const [left = '', right = '-'] = rest;
-  if (left === '') throw new CommandProblem("cmp: missing operand after 'cmp'", 2);
+  if (left === '') throw new CommandError("cmp: missing operand after 'cmp'", 2);
   const { inputs, missing } = yield* openInputs(frame, 'cmp', [left, right]);
   const [first, second] = inputs;
   if (missing > 0 || first === undefined || second === undefined) return 2;
@@ -173,7 +173,7 @@ const cmp: ShellCommand = function* (frame, args) {
   const line = a.subarray(0, at).reduce((lines, byte) => lines + (byte === 10 ? 1 : 0), 1);
   if (flags.has('s')) return 1;
   if (at < shorter) yield* print(frame, `${left} ${right} differ: byte ${at + 1}, line ${line}\n`);
-  else yield* complain(frame, `cmp: EOF on ${a.length < b.length ? left : right} after byte ${at}, in line ${line}\n`);
+  else yield* printError(frame, `cmp: EOF on ${a.length < b.length ? left : right} after byte ${at}, in line ${line}\n`);
   return 1;
 };
 

@@ -1,10 +1,10 @@
 /** Tools that copy, or put inputs together: dd, paste. */
 
 import { resolvePath } from '#terminal/file-request.ts';
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { complain, print, type Frame } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { openSink } from '#terminal/shell/redirect.ts';
 import { readSome, type Sink } from '#terminal/shell/streams.ts';
@@ -30,8 +30,8 @@ const BYTES_MAX = 16 * 1024 * 1024;
 function sizeOf(name: string, text: string): number {
   const [, digits, unit = ''] = /^(\d+)([a-zA-Z]*)$/.exec(text) ?? [];
   const factor = UNITS[unit];
-  if (digits === undefined || factor === undefined) throw new CommandProblem(`dd: invalid number: '${text}'`);
-  if (name === 'bs' && Number(digits) * factor > BYTES_MAX) throw new CommandProblem(`dd: a block has at most ${BYTES_MAX} bytes here`);
+  if (digits === undefined || factor === undefined) throw new CommandError(`dd: invalid number: '${text}'`);
+  if (name === 'bs' && Number(digits) * factor > BYTES_MAX) throw new CommandError(`dd: a block has at most ${BYTES_MAX} bytes here`);
   return Number(digits) * factor;
 }
 
@@ -45,8 +45,8 @@ function roundSizes(bytes: number): string {
 }
 
 /** @param keeps what lies behind the new bytes stays */
-function* writeAt<W>(frame: Frame<W>, name: string, at: number, data: Bytes, keeps: boolean): Task<void, W> {
-  if (at > BYTES_MAX) throw new CommandProblem(`dd: ${name}: No space left on device`);
+function* writeAt<W>(frame: ExecContext<W>, name: string, at: number, data: Bytes, keeps: boolean): Task<void, W> {
+  if (at > BYTES_MAX) throw new CommandError(`dd: ${name}: No space left on device`);
   const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(name, frame.state.cwd) });
   const old = answer.type === 'data' ? answer.data.subarray(0, keeps ? undefined : at) : EMPTY_BYTES;
   const whole = new Uint8Array(Math.max(old.length, at + data.length));
@@ -58,7 +58,7 @@ function* writeAt<W>(frame: Frame<W>, name: string, at: number, data: Bytes, kee
 const dd: ShellCommand = function* (frame, args) {
   const given = new Map(args.map((arg) => arg.split(/=(.*)/s)).map(([name = '', value = '']) => [name, value]));
   const strange = Array.from(given.keys()).find((name) => !/^(if|of|bs|ibs|obs|count|skip|seek|conv|status|iflag|oflag)$/.test(name));
-  if (strange !== undefined) throw new CommandProblem(`dd: unrecognized operand '${strange}'`);
+  if (strange !== undefined) throw new CommandError(`dd: unrecognized operand '${strange}'`);
   const ways = ['conv', 'iflag', 'oflag'].flatMap(
     (name) =>
       given
@@ -97,7 +97,7 @@ const dd: ShellCommand = function* (frame, args) {
   const records = `${Math.floor(bytes / block)}+${bytes % block > 0 ? 1 : 0}`;
   const copied =
     given.get('status') === 'noxfer' ? '' : `${bytes} bytes${roundSizes(bytes)} copied, 0.001 s, ${(bytes / 1000).toFixed(1)} MB/s\n`;
-  if (given.get('status') !== 'none') yield* complain(frame, `${records} records in\n${records} records out\n${copied}`);
+  if (given.get('status') !== 'none') yield* printError(frame, `${records} records in\n${records} records out\n${copied}`);
   return 0;
 };
 

@@ -1,6 +1,6 @@
 /** Tools that change files: rm, mkdir, rmdir, touch, mktemp. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import {
   fileFailure,
   resolvePath,
@@ -16,22 +16,22 @@ import { environment } from '#terminal/shell/state.ts';
 import { readLine } from '#terminal/shell/streams.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
 import { sentence } from '#terminal/shell/words/file-words.ts';
-import { complain, type Frame, print } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext, print } from '#terminal/shell/frame.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { dateOf } from '#terminal/text/date-words.ts';
 
 /** An empty name is no file: `rm -rf "$unset"` must not mean the present folder. */
-export const fullPath = <W>(frame: Frame<W>, name: string): string => (name === '' ? '' : resolvePath(name, frame.state.cwd));
+export const fullPath = <W>(frame: ExecContext<W>, name: string): string => (name === '' ? '' : resolvePath(name, frame.state.cwd));
 
-export function* ask<W>(frame: Frame<W>, request: PlainFileRequest): Task<FileAnswer, W> {
+export function* ask<W>(frame: ExecContext<W>, request: PlainFileRequest): Task<FileAnswer, W> {
   if (request.path === '' || (request.type === 'rename' && request.to === '')) return fileFailure('ENOENT');
   return yield* frame.state.shared.host.file(request);
 }
 
 /** Does a request for each name; what fails is said. */
 function* each<W>(
-  frame: Frame<W>,
+  frame: ExecContext<W>,
   names: readonly string[],
   act: (path: string) => PlainFileRequest,
   words: (name: string) => string,
@@ -42,18 +42,18 @@ function* each<W>(
     const answer = yield* ask(frame, act(fullPath(frame, name)));
     if (answer.type !== 'error' || answer.code === forgiven) continue;
     code = 1;
-    yield* complain(frame, `${words(name)}: ${sentence(answer.message)}\n`);
+    yield* printError(frame, `${words(name)}: ${sentence(answer.message)}\n`);
   }
   return code;
 }
 
-function* agrees<W>(frame: Frame<W>, question: string): Task<boolean, W> {
-  yield* complain(frame, `${question}? `);
+function* agrees<W>(frame: ExecContext<W>, question: string): Task<boolean, W> {
+  yield* printError(frame, `${question}? `);
   return /^y/i.test((yield* readLine(frame.streams.stdin))?.text ?? '');
 }
 
 /** `-i` asks, unless `-f` is given too. */
-export function* isAllowed<W>(frame: Frame<W>, flags: Options['flags'], question: string): Task<boolean, W> {
+export function* isAllowed<W>(frame: ExecContext<W>, flags: Options['flags'], question: string): Task<boolean, W> {
   return !flags.has('i') || flags.has('f') || (yield* agrees(frame, question));
 }
 
@@ -71,7 +71,7 @@ const rm: ShellCommand = function* (frame, args) {
     'rRfiIvd',
     'recursive=r force=f verbose=v preserve-root one-file-system dir=d no-preserve-root interactive',
   );
-  if (rest.length === 0 && !flags.has('f')) throw new CommandProblem('rm: missing operand');
+  if (rest.length === 0 && !flags.has('f')) throw new CommandError('rm: missing operand');
   const recursive = flags.has('r') || flags.has('R');
   if (flags.has('I') && !flags.has('f') && (recursive || rest.length > 3) && !(yield* agrees(frame, `rm: remove ${rest.join(' ')}`)))
     return 0;
@@ -81,7 +81,7 @@ const rm: ShellCommand = function* (frame, args) {
     const there = yield* ask(frame, { type: 'list', path });
     if (there.type === 'names' && there.folder && !recursive && !flags.has('d')) {
       code = 1;
-      yield* complain(frame, `rm: cannot remove '${name}': Is a directory\n`);
+      yield* printError(frame, `rm: cannot remove '${name}': Is a directory\n`);
     } else if (there.type !== 'names' || (yield* isAllowed(frame, flags, `rm: remove '${name}'`))) {
       const told = flags.has('v') && there.type === 'names' ? yield* walk(frame, name, true) : [];
       const failed = yield* each(
@@ -115,7 +115,7 @@ const rmdir: ShellCommand = (frame, args) => {
 
 const mkdir: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('mkdir', args, 'pvm:Z', 'parents=p verbose=v mode=m context=Z');
-  if (rest.length === 0) throw new CommandProblem('mkdir: missing operand');
+  if (rest.length === 0) throw new CommandError('mkdir: missing operand');
   if (flags.has('v')) return yield* makeAloud(frame, rest, flags.has('p'));
   return yield* each(
     frame,
@@ -126,7 +126,7 @@ const mkdir: ShellCommand = function* (frame, args) {
 };
 
 /** `mkdir -v` names each folder that it makes. */
-function* makeAloud<W>(frame: Frame<W>, names: readonly string[], parents: boolean): Task<number, W> {
+function* makeAloud<W>(frame: ExecContext<W>, names: readonly string[], parents: boolean): Task<number, W> {
   let code = 0;
   for (const name of parents ? names.flatMap(stepsTo) : names) {
     if (parents && (yield* entryOf(frame, name))?.folder === true) continue;
@@ -137,29 +137,29 @@ function* makeAloud<W>(frame: Frame<W>, names: readonly string[], parents: boole
 }
 
 /** What the folder above says of a name: only there a folder has a time. */
-export function* entryOf<W>(frame: Frame<W>, name: string): Task<FolderEntry | undefined, W> {
+export function* entryOf<W>(frame: ExecContext<W>, name: string): Task<FolderEntry | undefined, W> {
   if (frame.state.shared.isOfFirstRelease === true) return undefined;
   const path = fullPath(frame, name);
   const above = yield* ask(frame, { type: 'list', path: resolvePath('..', path) });
   return above.type === 'names' ? above.entries.find((entry) => entry.name === lastName(path)) : undefined;
 }
 
-/** Virtual µs of a date in words. @throws CommandProblem */
-export function timeOf<W>(frame: Frame<W>, tool: string, text: string): number {
+/** Virtual µs of a date in words. @throws CommandError */
+export function timeOf<W>(frame: ExecContext<W>, tool: string, text: string): number {
   const { host } = frame.state.shared;
   const millis = dateOf(text, host.epochMillis() + Math.floor(host.now() / 1000));
-  if (millis === undefined) throw new CommandProblem(`${tool}: invalid date '${text}' (write '2024-01-31 12:00' or '7 days ago')`);
+  if (millis === undefined) throw new CommandError(`${tool}: invalid date '${text}' (write '2024-01-31 12:00' or '7 days ago')`);
   return (millis - host.epochMillis()) * 1000;
 }
 
 /** Gives a time to a folder, or to a file that was just written. */
-export function* setTime<W>(frame: Frame<W>, name: string, at: number): Task<void, W> {
+export function* setTime<W>(frame: ExecContext<W>, name: string, at: number): Task<void, W> {
   const entry = yield* entryOf(frame, name);
   if (entry !== undefined) frame.state.shared.dates.set(fullPath(frame, name), at, entry.folder ? undefined : entry.changedAt);
 }
 
-/** @throws CommandProblem if there is no such file */
-export function* changedAt<W>(frame: Frame<W>, name: string): Task<number, W> {
+/** @throws CommandError if there is no such file */
+export function* changedAt<W>(frame: ExecContext<W>, name: string): Task<number, W> {
   return (yield* walk(frame, name))[0]?.entry.changedAt ?? 0;
 }
 
@@ -202,10 +202,10 @@ export interface Walked {
 }
 
 /** Every path below a folder with what it is; folders before what is in them, unless `insideFirst`. */
-export function* walk<W>(frame: Frame<W>, name: string, insideFirst = false, depth = 0): Task<readonly Walked[], W> {
+export function* walk<W>(frame: ExecContext<W>, name: string, insideFirst = false, depth = 0): Task<readonly Walked[], W> {
   const answer = yield* ask(frame, { type: 'list', path: fullPath(frame, name) });
   if (answer.type !== 'names')
-    throw new CommandProblem(`'${name}': ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`);
+    throw new CommandError(`'${name}': ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}`);
   const own = answer.folder ? { ...(yield* entryOf(frame, name)), bytes: 0 } : (answer.entries[0] ?? { bytes: 0 });
   const isEmpty = (answer.folder ? answer.entries.length : own.bytes) === 0;
   const itself = { name, depth, isEmpty, entry: { ...own, name: lastName(name), folder: answer.folder } };
@@ -217,7 +217,7 @@ export function* walk<W>(frame: Frame<W>, name: string, insideFirst = false, dep
 }
 
 /** The same for a tool that goes on with its next name: nothing where there is no such file, which is said. */
-export function* walkIfThere<W>(frame: Frame<W>, name: string, insideFirst = false): Task<readonly Walked[], W> {
+export function* walkIfThere<W>(frame: ExecContext<W>, name: string, insideFirst = false): Task<readonly Walked[], W> {
   try {
     return yield* walk(frame, name, insideFirst);
   } catch (error) {
@@ -231,7 +231,7 @@ const mktemp: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('mktemp', args, 'dqup:t', 'suffix: directory=d tmpdir');
   const [template = 'tmp.XXXXXXXXXX'] = rest;
   const marks = /(?<!X)X{3,}(?=[^X]*$)/.exec(template)?.[0];
-  if (marks === undefined) throw new CommandProblem(`mktemp: too few X's in template '${template}'`);
+  if (marks === undefined) throw new CommandError(`mktemp: too few X's in template '${template}'`);
   const given = flags.get('p') ?? flags.get('tmpdir') ?? (rest.length === 0 || flags.has('t') ? '' : undefined);
   const folder = given === '' ? (environment(frame.state, {})['TMPDIR'] ?? '/tmp') : given;
   for (let number = 1; ; number++) {
@@ -246,7 +246,7 @@ const mktemp: ShellCommand = function* (frame, args) {
           flags.has('d') ? { type: 'mkdir', path, parents: false } : { type: 'write', path, data: EMPTY_BYTES, append: false },
         );
     if (made?.type === 'error')
-      throw new CommandProblem(`mktemp: failed to create file via template '${template}': ${sentence(made.message)}`);
+      throw new CommandError(`mktemp: failed to create file via template '${template}': ${sentence(made.message)}`);
     yield* print(frame, `${shown}\n`);
     return 0;
   }

@@ -3,10 +3,10 @@
  * `-exec`.
  */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { complain, print, type Frame } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
 import { extendedOf, regexOf } from '#terminal/shell/regex/regex.ts';
 import { sentence } from '#terminal/shell/words/file-words.ts';
 import { matchesPattern } from '#terminal/shell/words/pattern.ts';
@@ -23,7 +23,7 @@ const SIZES: Readonly<Record<string, number>> = { c: 1, w: 2, b: 512, k: 1024, M
 /** `+5`, `-5`, `5`: more, less, exactly so many. */
 function counted(option: string, text: string): (value: number) => boolean {
   const [, sign, digits] = /^([-+]?)(\d+)$/.exec(text) ?? [];
-  if (digits === undefined) throw new CommandProblem(`find: invalid argument '${text}' to '${option}'`);
+  if (digits === undefined) throw new CommandError(`find: invalid argument '${text}' to '${option}'`);
   const wanted = Number(digits);
   return (value) => (sign === '+' ? value > wanted : sign === '-' ? value < wanted : value === wanted);
 }
@@ -58,7 +58,7 @@ function testOf(option: string, text: string, now: number): Test | undefined {
     }
     case '-size': {
       const unit = SIZES[/[a-zA-Z]$/.exec(text)?.[0] ?? 'b'];
-      if (unit === undefined) throw new CommandProblem(`find: invalid -size type '${text}'`);
+      if (unit === undefined) throw new CommandError(`find: invalid -size type '${text}'`);
       const holds = counted(option, text.replace(/[a-zA-Z]$/, ''));
       return ({ entry }) => holds(Math.ceil(entry.bytes / unit));
     }
@@ -103,9 +103,9 @@ class Reader {
   }
 
   whole(): Expression {
-    if (this.#words.length > WORDS_MAX) throw new CommandProblem(`find: at most ${WORDS_MAX} words here`);
+    if (this.#words.length > WORDS_MAX) throw new CommandError(`find: at most ${WORDS_MAX} words here`);
     const expression = this.#either();
-    if (this.#words.length > 0) throw new CommandProblem("find: you have too many ')'");
+    if (this.#words.length > 0) throw new CommandError("find: you have too many ')'");
     return this.#acts ? expression : { type: 'and', parts: [expression, PRINT] };
   }
 
@@ -142,12 +142,12 @@ class Reader {
     if (word === '-exec') return this.#exec();
     if (word === '(') {
       const inner = this.#either();
-      if (this.#words.shift() !== ')') throw new CommandProblem("find: missing ')'");
+      if (this.#words.shift() !== ')') throw new CommandError("find: missing ')'");
       return inner;
     }
     const test = testOf(word, this.#words.shift() ?? '', this.#now);
     if (test === undefined)
-      throw new CommandProblem(`find: ${word} is not supported here (-name, -type, -mtime, -size, -exec and -delete are)`);
+      throw new CommandError(`find: ${word} is not supported here (-name, -type, -mtime, -size, -exec and -delete are)`);
     if (!word.endsWith('depth')) return { type: 'test', test };
     this.limits.push(test);
     return ALWAYS;
@@ -163,7 +163,7 @@ class Reader {
 
   #exec(): Expression {
     const stop = this.#words.findIndex((word) => word === ';' || word === '+');
-    if (stop < 0) throw new CommandProblem("find: missing argument to '-exec'");
+    if (stop < 0) throw new CommandError("find: missing argument to '-exec'");
     const argv = this.#words.splice(0, stop);
     if (this.#words.shift() === ';') return { type: 'exec', argv };
     const names: string[] = [];
@@ -179,12 +179,12 @@ function printed(form: string, { name, entry }: Walked, epochMillis: number): st
     if (code === '%T+') return formatDate(Math.floor(Number(seconds) * 1000), 0, '%F+%T.%N0');
     if (/%T[YmdHMF]/.test(code)) return formatDate(Number(seconds) * 1000, 0, code.replace('T', ''));
     const value = values[code];
-    if (value === undefined) throw new CommandProblem(`find: ${code} is not supported here (%p, %f, %s and %T@ are)`);
+    if (value === undefined) throw new CommandError(`find: ${code} is not supported here (%p, %f, %s and %T@ are)`);
     return value;
   });
 }
 
-function* holdsFor<W>(frame: Frame<W>, expression: Expression, found: Walked, outcome: { code: number }): Task<boolean, W> {
+function* holdsFor<W>(frame: ExecContext<W>, expression: Expression, found: Walked, outcome: { code: number }): Task<boolean, W> {
   const { host } = frame.state.shared;
   switch (expression.type) {
     case 'test':
@@ -212,7 +212,7 @@ function* holdsFor<W>(frame: Frame<W>, expression: Expression, found: Walked, ou
         recursive: found.isEmpty && found.entry.folder,
       });
       if (answer.type !== 'error') return true;
-      yield* complain(frame, `find: cannot delete '${found.name}': ${sentence(answer.message)}\n`);
+      yield* printError(frame, `find: cannot delete '${found.name}': ${sentence(answer.message)}\n`);
       outcome.code = 1;
       return false;
     }

@@ -1,6 +1,6 @@
 /** What echo and printf print. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { decodeAnsiQuoted } from '#terminal/text/ansi-quote.ts';
 import { bytesOfText, concatBytes, utf8, type Bytes } from '#base/bytes.ts';
 
@@ -51,7 +51,7 @@ export function echoText(args: readonly string[]): Bytes {
 /**
  * `printf`: the format is used again until all arguments are.
  * @param time what `%(FORMAT)T` makes of seconds
- * @throws CommandProblem
+ * @throws CommandError
  */
 export function format(text: string, args: readonly string[], time: (format: string, seconds: string) => string = () => ''): Bytes {
   const parts: Bytes[] = [];
@@ -117,7 +117,7 @@ export function general(value: number, digits: number): string {
 }
 
 function convert(kind: string, arg: string, precision: string | undefined): Bytes {
-  if (/[feg]/.test(kind) && arg !== 'NaN' && Number.isNaN(Number(arg))) throw new CommandProblem(`printf: ${arg}: invalid number`);
+  if (/[feg]/.test(kind) && arg !== 'NaN' && Number.isNaN(Number(arg))) throw new CommandError(`printf: ${arg}: invalid number`);
   switch (kind) {
     case 's':
       return bytesOfText(arg).subarray(0, precision === undefined ? undefined : Number(precision));
@@ -149,7 +149,7 @@ function convert(kind: string, arg: string, precision: string | undefined): Byte
     case 'g':
       return bytesOfText(general(Number(arg), Math.max(1, Number(precision ?? '6'))));
     default:
-      throw new CommandProblem(`printf: '${kind}': invalid format character`);
+      throw new CommandError(`printf: '${kind}': invalid format character`);
   }
 }
 
@@ -163,7 +163,7 @@ function numberOf(text: string): bigint {
   if (/^["']/.test(text)) return BigInt((/^.[\udc80-\udcff]/u.test(text) ? bytesOfText(text)[1] : text.codePointAt(1)) ?? 0);
   if (/^0[0-7]+$/.test(text)) return BigInt(`0o${text}`);
   if (/^-?(0[xX][0-9a-fA-F]+|\d+)$/.test(text)) return text.startsWith('-') ? -BigInt(text.slice(1)) : BigInt(text);
-  throw new CommandProblem(`printf: ${text}: invalid number`);
+  throw new CommandError(`printf: ${text}: invalid number`);
 }
 
 /** Half of etcd's ids are negative once they have been through `$(( ))`. */

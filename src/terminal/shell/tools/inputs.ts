@@ -2,7 +2,7 @@
 
 import { resolvePath } from '#terminal/file-request.ts';
 import { sentence } from '#terminal/shell/words/file-words.ts';
-import { complain, type Frame } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext } from '#terminal/shell/frame.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { specialFile } from '#terminal/shell/special-files.ts';
 import { readAll } from '#terminal/shell/streams.ts';
@@ -17,7 +17,7 @@ export interface Input {
 
 /** Opens them; what cannot be opened is said, and counted. */
 export function* openInputs<W>(
-  frame: Frame<W>,
+  frame: ExecContext<W>,
   tool: string,
   files: readonly string[],
 ): Task<{ readonly inputs: readonly Input[]; readonly missing: number }, W> {
@@ -34,7 +34,7 @@ export function* openInputs<W>(
     if (answer.type === 'data') inputs.push({ name, pipe: Pipe.of(answer.data) });
     else {
       missing++;
-      yield* complain(frame, `${tool}: ${name}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}\n`);
+      yield* printError(frame, `${tool}: ${name}: ${answer.type === 'error' ? sentence(answer.message) : 'cannot be read'}\n`);
     }
   }
   return { inputs, missing };

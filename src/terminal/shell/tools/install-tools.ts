@@ -4,7 +4,7 @@ import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { THERE } from '#terminal/shell/commands/explained.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { complain } from '#terminal/shell/frame.ts';
+import { printError } from '#terminal/shell/frame.ts';
 
 const place: ShellCommand = function* (frame, args, tool) {
   const {
@@ -25,11 +25,11 @@ const place: ShellCommand = function* (frame, args, tool) {
   const from = resolvePath(rest[0] ?? '.', tool === 'ln' && flags.has('s') && !flags.has('r') ? folder : cwd);
   const found = yield* shared.host.file({ type: 'list', path: from });
   if (found.type !== 'names' || found.folder) {
-    yield* complain(frame, `${tool}: nothing to link or install: ${THERE}, by name and by any path\n`);
+    yield* printError(frame, `${tool}: nothing to link or install: ${THERE}, by name and by any path\n`);
     return 0;
   }
   if (flags.has('D')) yield* frame.command(['mkdir', '-p', flags.get('t') ?? folder], frame);
-  if (tool === 'ln') yield* complain(frame, 'ln: there are no links here: the file is copied\n');
+  if (tool === 'ln') yield* printError(frame, 'ln: there are no links here: the file is copied\n');
   return yield* frame.command(
     ['cp', ...['v', 'b'].flatMap((letter) => (flags.has(letter) ? `-${letter}` : [])), '--', from, ...rest.slice(1)],
     frame,

@@ -3,7 +3,7 @@
 import type { FolderEntry } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { complain, print, type Frame } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { ask, entryOf, fullPath, walk } from '#terminal/shell/tools/file-tools.ts';
 import { unescape } from '#terminal/shell/tools/format.ts';
@@ -38,7 +38,7 @@ const ls: ShellCommand = function* (frame, args) {
     const answer = yield* ask(frame, { type: 'list', path: fullPath(frame, name) });
     if (answer.type !== 'names') {
       const why = answer.type === 'error' ? sentence(answer.message) : 'cannot be read';
-      yield* complain(frame, `ls: cannot access '${name}': ${why}\n`);
+      yield* printError(frame, `ls: cannot access '${name}': ${why}\n`);
       code = 2;
     } else if (answer.folder && !flags.has('d'))
       folders.push({ name, entries: inOrder([...dots, ...answer.entries.filter((e) => !isHidden(e))]) });
@@ -61,12 +61,12 @@ const ls: ShellCommand = function* (frame, args) {
   return code;
 };
 
-function* again<W>(frame: Frame<W>, args: readonly string[], name: string): Task<number, W> {
+function* again<W>(frame: ExecContext<W>, args: readonly string[], name: string): Task<number, W> {
   yield* print(frame, '\n');
   return yield* ls(frame, [...args.filter((a) => a.startsWith('-')), name], 'ls');
 }
 
-function longList<W>(frame: Frame<W>, entries: readonly FolderEntry[], total: boolean, isScaled: boolean): string {
+function longList<W>(frame: ExecContext<W>, entries: readonly FolderEntry[], total: boolean, isScaled: boolean): string {
   const size = ({ bytes }: FolderEntry): string => (isScaled ? scaled(bytes, 'iec') : String(bytes));
   const { host } = frame.state.shared;
   const date = (entry: FolderEntry): string => {

@@ -1,12 +1,12 @@
 /** Tools about the machine and time: sleep, date, clear, uname, sha256sum and the like. Time is the run's. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { idle, readOptions, type Options } from '#terminal/shell/commands/options.ts';
 import { isListening } from '#terminal/shell/special-files.ts';
-import { complain, print } from '#terminal/shell/frame.ts';
+import { printError, print } from '#terminal/shell/frame.ts';
 import { readAll, readLine } from '#terminal/shell/streams.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
 import { formatDate } from '#terminal/text/dates.ts';
@@ -18,13 +18,13 @@ import { walk } from '#terminal/shell/tools/file-tools.ts';
 import { variable } from '#terminal/shell/state.ts';
 
 const sleep: ShellCommand = function* (frame, args) {
-  if (args.length === 0) throw new CommandProblem('sleep: missing operand');
+  if (args.length === 0) throw new CommandError('sleep: missing operand');
   let total = 0;
   for (const arg of args) {
     if (arg === 'infinity') total += 365 * 86_400_000_000;
     else {
       const micros = spanMicros(arg);
-      if (micros === undefined) throw new CommandProblem(`sleep: invalid time interval '${arg}'`);
+      if (micros === undefined) throw new CommandError(`sleep: invalid time interval '${arg}'`);
       total += micros;
     }
   }
@@ -44,8 +44,8 @@ const date: ShellCommand = function* (frame, args) {
     'date=d reference=r utc=u universal=u iso-8601=I iso=I rfc-3339: rfc-email=R debug',
   );
   if (!flags.has('u') && !/^(?:Etc\/)?(?:UTC|GMT)?0?$/.test(variable(frame.state, 'TZ') ?? ''))
-    yield* complain(frame, 'date: there are no time zones here, this is UTC: add hours as in -d "+8 hours"\n');
-  if (rest.length > 1 || rest[0]?.startsWith('+') === false) throw new CommandProblem(`date: extra operand '${rest.at(-1) ?? ''}'`);
+    yield* printError(frame, 'date: there are no time zones here, this is UTC: add hours as in -d "+8 hours"\n');
+  if (rest.length > 1 || rest[0]?.startsWith('+') === false) throw new CommandError(`date: extra operand '${rest.at(-1) ?? ''}'`);
   const precision = flags.get('I') ?? flags.get('rfc-3339');
   const iso = precision === undefined ? undefined : `%F${TIME_FORMS[precision.charAt(0)] ?? ''}`;
   const format =
@@ -55,7 +55,7 @@ const date: ShellCommand = function* (frame, args) {
   const micros = file === undefined ? host.now() : ((yield* walk(frame, file))[0]?.entry.changedAt ?? 0);
   const present = host.epochMillis() + Math.floor(micros / 1000);
   const millis = wanted === undefined ? present : dateOf(wanted, present);
-  if (millis === undefined) throw new CommandProblem(`date: invalid date '${wanted ?? ''}'`);
+  if (millis === undefined) throw new CommandError(`date: invalid date '${wanted ?? ''}'`);
   yield* print(frame, `${formatDate(millis, wanted === undefined ? micros : 0, format ?? '%a %b %e %T UTC %Y')}\n`);
   return 0;
 };
@@ -72,7 +72,7 @@ const sum = (hash: (data: Bytes) => Bytes): ShellCommand =>
       return code;
     }
     const lines = yield* readLines(inputs);
-    if (lines.length === 0 && missing === 0) throw new CommandProblem(`${tool}: no properly formatted checksum lines found`);
+    if (lines.length === 0 && missing === 0) throw new CommandError(`${tool}: no properly formatted checksum lines found`);
     for (const line of lines) {
       const [wanted = '', name = ''] = line.split(/\s+\*?(.*)/s);
       if (flags.has('ignore-missing') && !(yield* exists(frame, name))) continue;
@@ -97,12 +97,12 @@ const nc: ShellCommand = function* (frame, args, name) {
   const { flags, rest } = readOptions(name, args, 'zvn46w:dN');
   const [host, port] = rest;
   if (!flags.has('z') || host === undefined || port === undefined)
-    throw new CommandProblem(`${name}: only \`${name} -z HOST PORT\` is here, which says whether somebody listens`);
+    throw new CommandError(`${name}: only \`${name} -z HOST PORT\` is here, which says whether somebody listens`);
   const isThere = yield* isListening(frame, host, port);
   const said = isThere
     ? `Connection to ${host} ${port} port [tcp/*] succeeded!`
     : `${name}: connect to ${host} port ${port} (tcp) failed: Connection refused`;
-  if (flags.has('v')) yield* complain(frame, `${said}\n`);
+  if (flags.has('v')) yield* printError(frame, `${said}\n`);
   return isThere ? 0 : 1;
 };
 
@@ -140,7 +140,7 @@ const logger: ShellCommand = function* (frame, args) {
     'sit:p:eS:',
     'stderr=s tag=t priority=p id skip-empty=e size=S no-act rfc3164 rfc5424',
   );
-  const say = (text: string) => complain(frame, flags.has('s') ? `${flags.get('t') ?? 'you'}: ${text}\n` : '');
+  const say = (text: string) => printError(frame, flags.has('s') ? `${flags.get('t') ?? 'you'}: ${text}\n` : '');
   const { stdin } = frame.streams;
   if (rest.length > 0) yield* say(rest.join(' '));
   else for (let line = yield* readLine(stdin); line !== undefined; line = yield* readLine(stdin)) yield* say(line.text);

@@ -1,10 +1,10 @@
 /** `cp` and `mv`. */
 
 import type { FileAnswer } from '#terminal/file-request.ts';
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, type Options } from '#terminal/shell/commands/options.ts';
-import { complain, print, type Frame } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { ask, changedAt, entryOf, fullPath, isAllowed, lastName, setTime } from '#terminal/shell/tools/file-tools.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
@@ -19,13 +19,13 @@ const LONG =
   'context=Z sparse reflink no-preserve: remove-destination strip-trailing-slashes copy-contents';
 
 /** Where `cp a b` and `mv a b` put it: into a folder of that name, or under the name. */
-function* target<W>(frame: Frame<W>, name: string, to: string): Task<string, W> {
+function* target<W>(frame: ExecContext<W>, name: string, to: string): Task<string, W> {
   const there = yield* ask(frame, { type: 'list', path: fullPath(frame, to) });
   return there.type === 'names' && there.folder ? `${to.replace(/\/$/, '')}/${lastName(name)}` : to;
 }
 
 function* operands<W>(
-  frame: Frame<W>,
+  frame: ExecContext<W>,
   tool: string,
   args: readonly string[],
   letters: string,
@@ -33,17 +33,17 @@ function* operands<W>(
   const { flags, all, rest: names } = readOptions(tool, args, `${letters}fivnubZTS:t:`, LONG);
   const rest = [...names, ...all('t')];
   const to = rest.at(-1);
-  if (to === undefined) throw new CommandProblem(`${tool}: missing file operand`);
-  if (rest.length < 2) throw new CommandProblem(`${tool}: missing destination file operand after '${to}'`);
+  if (to === undefined) throw new CommandError(`${tool}: missing file operand`);
+  if (rest.length < 2) throw new CommandError(`${tool}: missing destination file operand after '${to}'`);
   if (rest.length > 2) {
     const there = yield* ask(frame, { type: 'list', path: fullPath(frame, to) });
-    if (there.type !== 'names' || !there.folder) throw new CommandProblem(`${tool}: target '${to}' is not a directory`);
+    if (there.type !== 'names' || !there.folder) throw new CommandError(`${tool}: target '${to}' is not a directory`);
   }
   return { from: rest.slice(0, -1), to, flags };
 }
 
 /** Whether a file may go to a path: `-n`, `-i` and `-u` keep what is there, `-b` puts it aside. */
-function* makesWay<W>(frame: Frame<W>, flags: Options['flags'], name: string, path: string): Task<boolean, W> {
+function* makesWay<W>(frame: ExecContext<W>, flags: Options['flags'], name: string, path: string): Task<boolean, W> {
   const keepsCopy = ['b', 'S'].some((letter) => flags.has(letter)) && !/^(?:none|off)$/.test(flags.get('b') ?? '');
   if (!keepsCopy && !['n', 'i', 'u'].some((letter) => flags.has(letter))) return true;
   const there = yield* entryOf(frame, path);
@@ -54,19 +54,19 @@ function* makesWay<W>(frame: Frame<W>, flags: Options['flags'], name: string, pa
   return true;
 }
 
-function* backupPath<W>(frame: Frame<W>, flags: Options['flags'], path: string): Task<string, W> {
+function* backupPath<W>(frame: ExecContext<W>, flags: Options['flags'], path: string): Task<string, W> {
   if (!/^(?:numbered|t)$/.test(flags.get('b') ?? '')) return path + (flags.get('S') ?? '~');
   let number = 1;
   while (yield* exists(frame, `${path}.~${number}~`)) number++;
   return `${path}.~${number}~`;
 }
 
-function* failed<W>(frame: Frame<W>, text: string): Task<Outcome, W> {
-  yield* complain(frame, `${text}\n`);
+function* failed<W>(frame: ExecContext<W>, text: string): Task<Outcome, W> {
+  yield* printError(frame, `${text}\n`);
   return 'failed';
 }
 
-function* copy<W>(frame: Frame<W>, flags: Options['flags'], name: string, to: string): Task<Outcome, W> {
+function* copy<W>(frame: ExecContext<W>, flags: Options['flags'], name: string, to: string): Task<Outcome, W> {
   const [from, path] = [fullPath(frame, name), fullPath(frame, to)];
   const there = yield* ask(frame, { type: 'list', path: from });
   if (there.type === 'names' && there.folder) {
@@ -91,7 +91,7 @@ function* copy<W>(frame: Frame<W>, flags: Options['flags'], name: string, to: st
   return 'done';
 }
 
-function* move<W>(frame: Frame<W>, flags: Options['flags'], name: string, to: string): Task<Outcome, W> {
+function* move<W>(frame: ExecContext<W>, flags: Options['flags'], name: string, to: string): Task<Outcome, W> {
   if (!(yield* makesWay(frame, flags, name, fullPath(frame, to)))) return 'kept';
   const answer = yield* ask(frame, { type: 'rename', path: fullPath(frame, name), to: fullPath(frame, to) });
   if (answer.type !== 'error') return 'done';
@@ -102,7 +102,7 @@ function* move<W>(frame: Frame<W>, flags: Options['flags'], name: string, to: st
 const transferring = (transfer: typeof move, letters: string): ShellCommand =>
   function* (frame, args, tool) {
     const { from, to, flags } = yield* operands(frame, tool, args, letters);
-    if (flags.has('l') || flags.has('s')) yield* complain(frame, 'cp: there are no links here: the file is copied\n');
+    if (flags.has('l') || flags.has('s')) yield* printError(frame, 'cp: there are no links here: the file is copied\n');
     let code = 0;
     for (const name of from) {
       const place = flags.has('T') ? to : yield* target(frame, name, to);

@@ -9,7 +9,7 @@ import { readOptions, unsupported, type Options } from '#terminal/shell/commands
 import { calendar } from '#terminal/text/dates.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { complain, print, type Frame } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { openDevice } from '#terminal/shell/words/chance.ts';
@@ -59,7 +59,7 @@ const FIELDS: Readonly<Record<string, (c: Certificate) => string>> = {
   text: whole,
 };
 
-function* load<W>(frame: Frame<W>, path: string | undefined): Task<string | undefined, W> {
+function* load<W>(frame: ExecContext<W>, path: string | undefined): Task<string | undefined, W> {
   if (path === undefined) return fromUtf8(yield* readAll(frame.streams.stdin));
   const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(path, frame.state.cwd) });
   return answer.type === 'data' ? fromUtf8(answer.data) : undefined;
@@ -70,9 +70,10 @@ const firstIn = (text: string): Certificate | undefined => {
   return block === undefined ? undefined : certificateIn(block);
 };
 
-const nowOf = <W>({ state: { shared } }: Frame<W>): number => Math.floor((shared.host.epochMillis() + shared.host.now() / 1000) / 1000);
+const nowOf = <W>({ state: { shared } }: ExecContext<W>): number =>
+  Math.floor((shared.host.epochMillis() + shared.host.now() / 1000) / 1000);
 
-function* x509<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
+function* x509<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, W> {
   const shown: ((c: Certificate) => string)[] = [];
   let [path, within, isWhole]: [string | undefined, number | undefined, boolean] = [undefined, undefined, true];
   for (let i = 0; i < args.length; i++) {
@@ -87,7 +88,7 @@ function* x509<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
       const wanted = args[++i] ?? '';
       shown.push((c) => (wanted.includes('subjectAltName') ? extension(c) || 'No extensions in certificate\n' : ''));
     } else {
-      yield* complain(frame, `x509: Unknown option or cipher: ${name}\nx509: Use -help for summary.\n`);
+      yield* printError(frame, `x509: Unknown option or cipher: ${name}\nx509: Use -help for summary.\n`);
       return 1;
     }
   }
@@ -95,7 +96,7 @@ function* x509<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
   const certificate = text === undefined ? undefined : firstIn(text);
   if (certificate === undefined) {
     const what = text === undefined ? 'Could not open file or uri for loading certificate from' : 'Could not read certificate from';
-    yield* complain(frame, `${what} ${path ?? '<stdin>'}\nUnable to load certificate\n`);
+    yield* printError(frame, `${what} ${path ?? '<stdin>'}\nUnable to load certificate\n`);
     return 1;
   }
   for (const field of shown) yield* print(frame, field(certificate));
@@ -123,7 +124,7 @@ const optionsOf = (args: readonly string[], names: string): Options =>
     names,
   );
 
-function* verify<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
+function* verify<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, W> {
   const { flags, rest } = optionsOf(args, 'CAfile: verbose');
   const trusted = flags.has('CAfile') ? yield* load(frame, flags.get('CAfile')) : '';
   const authorities = readAuthorities(trusted ?? '');
@@ -131,7 +132,7 @@ function* verify<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
   for (const path of rest) {
     const certificate = firstIn((yield* load(frame, path)) ?? '');
     if (certificate === undefined) {
-      yield* complain(frame, `Could not open file or uri for loading certificate file from ${path}\n`);
+      yield* printError(frame, `Could not open file or uri for loading certificate file from ${path}\n`);
       code = 2;
       continue;
     }
@@ -140,7 +141,7 @@ function* verify<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
     const text = problem === undefined ? undefined : ERRORS[problem.type];
     if (text === undefined) yield* print(frame, `${path}: OK\n`);
     else {
-      yield* complain(frame, `${nameText(certificate.subject)}\n${text}\nerror ${path}: verification failed\n`);
+      yield* printError(frame, `${nameText(certificate.subject)}\n${text}\nerror ${path}: verification failed\n`);
       code = 2;
     }
   }
@@ -148,7 +149,7 @@ function* verify<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
 }
 
 /** `rand -hex 16`: what looks like chance. */
-function* rand<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
+function* rand<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, W> {
   const { flags, rest } = optionsOf(args, 'hex base64');
   const count = Number(rest[0]);
   if (!(count <= RANDOM_BYTES_MAX)) throw unsupported('openssl', `rand ${rest.join(' ')}`, 'use head -c N /dev/urandom');
@@ -159,7 +160,7 @@ function* rand<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
 
 const RANDOM_BYTES_MAX = 4096;
 
-function* inBase64<W>(frame: Frame<W>, args: readonly string[]): Task<number, W> {
+function* inBase64<W>(frame: ExecContext<W>, args: readonly string[]): Task<number, W> {
   const { flags, all } = optionsOf(args, 'in: d e A base64');
   return yield* frame.command(['base64', flags.has('d') ? '-d' : flags.has('A') ? '-w0' : '-w64', ...all('in')], frame);
 }
@@ -169,6 +170,9 @@ export const openssl: ShellCommand = function* (frame, [command = '', ...args]) 
   if (command === 'verify') return yield* verify(frame, args);
   if (command === 'rand') return yield* rand(frame, args);
   if (command === 'base64' || (command === 'enc' && args.includes('-base64'))) return yield* inBase64(frame, args);
-  yield* complain(frame, `openssl ${command}: certificates are made with \`play certs\` here; openssl x509 and openssl verify read them\n`);
+  yield* printError(
+    frame,
+    `openssl ${command}: certificates are made with \`play certs\` here; openssl x509 and openssl verify read them\n`,
+  );
   return 1;
 };

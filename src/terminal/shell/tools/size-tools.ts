@@ -3,7 +3,7 @@
  */
 
 import { resolvePath } from '#terminal/file-request.ts';
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { print } from '#terminal/shell/frame.ts';
@@ -14,10 +14,10 @@ import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 
 const UNITS: Readonly<Record<string, number>> = { k: 1024, K: 1024, M: 1024 ** 2, G: 1024 ** 3, b: 512 };
 
-/** `10`, `-1`, `4K`. @throws CommandProblem */
+/** `10`, `-1`, `4K`. @throws CommandError */
 export function sizeOf(text: string): number {
   const match = /^([+-]?\d+)([kKMGb]?)$/.exec(text);
-  if (match === null) throw new CommandProblem(`invalid number: '${text}'`);
+  if (match === null) throw new CommandError(`invalid number: '${text}'`);
   return Number(match[1]) * (UNITS[match[2] ?? ''] ?? 1);
 }
 
@@ -38,10 +38,10 @@ const numfmt: ShellCommand = function* (frame, args) {
   const [to, from] = [flags.get('to'), flags.get('from')];
   const [form, decimals] = /^%(?:\.(\d))?f$/.exec(flags.get('format') ?? '%f') ?? [];
   if (form === undefined) throw unsupported('numfmt', 'this --format', 'use %.2f, and printf for the rest');
-  if (to !== undefined && !/^(?:si|iec|iec-i)$/.test(to)) throw new CommandProblem(`numfmt: invalid argument '${to}' for '--to'`);
+  if (to !== undefined && !/^(?:si|iec|iec-i)$/.test(to)) throw new CommandError(`numfmt: invalid argument '${to}' for '--to'`);
   for (const line of rest.length > 0 ? rest : yield* readLines([{ name: '-', pipe: frame.streams.stdin }])) {
     const [, digits, unit = '', binary, after = ''] = /^\s*(\d+(?:\.\d+)?)(?:([KMGTPE])(i)?)?(\s.*)?$/.exec(line) ?? [];
-    if (digits === undefined || (unit !== '' && from === undefined)) throw new CommandProblem(`numfmt: invalid number: '${line}'`, 2);
+    if (digits === undefined || (unit !== '' && from === undefined)) throw new CommandError(`numfmt: invalid number: '${line}'`, 2);
     const value = Number(digits) * (from === 'iec' || binary !== undefined ? 1024 : 1000) ** POWERS.indexOf(unit);
     yield* print(
       frame,
@@ -57,13 +57,13 @@ const FILE_BYTES_MAX = 64 << 20;
 const truncate: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('truncate', args, 's:c', 'size=s no-create=c');
   const size = flags.get('s');
-  if (size === undefined || rest.length === 0) throw new CommandProblem('truncate: usage: truncate -s SIZE FILE...');
+  if (size === undefined || rest.length === 0) throw new CommandError('truncate: usage: truncate -s SIZE FILE...');
   for (const name of rest) {
     const answer = yield* frame.state.shared.host.file({ type: 'read', path: resolvePath(name, frame.state.cwd) });
     if (answer.type !== 'data' && flags.has('c')) continue;
     const old = answer.type === 'data' ? answer.data : EMPTY_BYTES;
     const length = Math.max(0, sizeOf(size) + (/^[+-]/.test(size) ? old.length : 0));
-    if (length > FILE_BYTES_MAX) throw new CommandProblem(`truncate: ${name}: No space left on device`);
+    if (length > FILE_BYTES_MAX) throw new CommandError(`truncate: ${name}: No space left on device`);
     const data = new Uint8Array(length);
     data.set(old.subarray(0, length));
     yield* writeWhole(frame, 'truncate', name, data);
@@ -82,13 +82,13 @@ function endOfLines(data: Bytes, from: number, count: number): number {
 const split: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('split', args, 'l:b:d', 'lines=l bytes=b numeric-suffixes=d');
   const size = sizeOf(flags.get('b') ?? flags.get('l') ?? '1000');
-  if (size < 1) throw new CommandProblem(`split: invalid number: '${size}'`);
+  if (size < 1) throw new CommandError(`split: invalid number: '${size}'`);
   const signs = flags.has('d') ? '0123456789' : 'abcdefghijklmnopqrstuvwxyz';
   const [input] = (yield* openInputs(frame, 'split', rest.slice(0, 1))).inputs;
   if (input === undefined) return 1;
   const data: Bytes = yield* readAll(input.pipe);
   for (let at = 0, n = 0; at < data.length; n++) {
-    if (n >= signs.length ** 2) throw new CommandProblem('split: output file suffixes exhausted');
+    if (n >= signs.length ** 2) throw new CommandError('split: output file suffixes exhausted');
     const end = flags.has('b') ? at + size : endOfLines(data, at, size);
     const suffix = signs.charAt(Math.floor(n / signs.length)) + signs.charAt(n % signs.length);
     yield* writeWhole(frame, 'split', `${rest[1] ?? 'x'}${suffix}`, data.slice(at, end));

@@ -3,7 +3,7 @@
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { THERE } from '#terminal/shell/commands/explained.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { complain } from '#terminal/shell/frame.ts';
+import { printError } from '#terminal/shell/frame.ts';
 
 const OF_CURL = {
   T: '-m',
@@ -27,7 +27,7 @@ const [NETWORK_FAILURE, SERVER_ERROR] = [4, 8];
 
 export const wget: ShellCommand = function* (frame, args) {
   if (!args.some((word) => /^(?:https?:\/\/)?[^/]+:\d+(?:\/|$)/.test(word))) {
-    yield* complain(frame, `wget: nothing is fetched from the network: ${THERE}; curl and http talk to the members\n`);
+    yield* printError(frame, `wget: nothing is fetched from the network: ${THERE}; curl and http talk to the members\n`);
     return 0;
   }
   const { flags, all, rest } = readOptions(

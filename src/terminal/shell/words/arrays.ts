@@ -3,7 +3,7 @@
  * order in which they came, where bash has that of a hash.
  */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 
 /** Value of one variable, or of one item, characters. */
 export const VALUE_LENGTH_MAX = 4 * 1024 * 1024;
@@ -51,10 +51,10 @@ export class ShellArray {
     return at < 0 ? undefined : String(at);
   }
 
-  /** @throws CommandProblem */
+  /** @throws CommandError */
   set(key: string, value: string): void {
     const isNew = !this.#items.has(key);
-    if (isNew && this.#items.size >= ITEMS_MAX) throw new CommandProblem(`an array has at most ${ITEMS_MAX} items`);
+    if (isNew && this.#items.size >= ITEMS_MAX) throw new CommandError(`an array has at most ${ITEMS_MAX} items`);
     this.#items.set(key, value.slice(0, VALUE_LENGTH_MAX));
     if (this.named || !isNew) return;
     const isLast = Number(key) >= this.#next;
@@ -75,7 +75,7 @@ export class ShellArray {
     for (const left of this.#items.keys()) this.#next = Number(left) + 1;
   }
 
-  /** Items after the last. @throws CommandProblem */
+  /** Items after the last. @throws CommandError */
   append(more: readonly string[]): void {
     for (const item of more) this.set(String(this.#next), item);
   }

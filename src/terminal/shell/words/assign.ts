@@ -3,13 +3,13 @@
  */
 
 import { mergeRawBytes } from '#base/text/byte-escapes.ts';
-import { CommandProblem, EndingProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError, EndingProblem } from '#terminal/shell/command-problem.ts';
 import { parse, type ArrayValue, type Assignment, type Command, type Word } from 'unbash';
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { ShellArray } from '#terminal/shell/words/arrays.ts';
 import { expandOne, expandWords, itemKey } from '#terminal/shell/words/expand.ts';
 import { integerIn, keyIn } from '#terminal/shell/words/numbers.ts';
-import type { Frame } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/frame.ts';
 import { arrayNamed, makeLocal, ownArray, putArray, setVariable, variable } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
 
@@ -20,7 +20,7 @@ export const DECLARING: ReadonlySet<string> = new Set(['declare', 'typeset', 'lo
 export const DECLARING_LOCALLY: ReadonlySet<string> = new Set(['declare', 'typeset', 'local']);
 
 /** In `PATH=$PATH:~/bin` the tilde counts too. */
-function expandAssigned<W>(frame: Frame<W>, word: Word): Task<string, W> {
+function expandAssigned<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
   const withHomes = <T extends { readonly text: string; readonly value: string }>(plain: T): T =>
     plain.text.includes(':~/') ? { ...plain, value: plain.value.replaceAll(':~/', `:${variable(frame.state, 'HOME') ?? ''}/`) } : plain;
   if (!word.text.includes(':~/')) return expandOne(frame, word);
@@ -29,18 +29,18 @@ function expandAssigned<W>(frame: Frame<W>, word: Word): Task<string, W> {
 }
 
 /** The text of a plain assignment's value. */
-export function* assignedText<W>(part: Assignment, frame: Frame<W>): Task<string, W> {
-  if (part.value.type !== 'Word') throw new CommandProblem(`${part.text}: an array is not handed to a command`);
-  if (part.index !== undefined) throw new CommandProblem(`${part.text}: an item of an array is not handed to a command`);
+export function* assignedText<W>(part: Assignment, frame: ExecContext<W>): Task<string, W> {
+  if (part.value.type !== 'Word') throw new CommandError(`${part.text}: an array is not handed to a command`);
+  if (part.index !== undefined) throw new CommandError(`${part.text}: an item of an array is not handed to a command`);
   return yield* expandAssigned(frame, part.value);
 }
 
 /** Does one assignment. @param named what an array that is made by it is */
-export function* assign<W>(part: Assignment, frame: Frame<W>, named = false): Task<void, W> {
+export function* assign<W>(part: Assignment, frame: ExecContext<W>, named = false): Task<void, W> {
   const { state } = frame;
   const { name, value, index, append = false } = part;
   if (value.type === 'ArrayValue') {
-    if (index !== undefined) throw new CommandProblem(`${part.text}: cannot assign list to array member`);
+    if (index !== undefined) throw new CommandError(`${part.text}: cannot assign list to array member`);
     yield* assignArray(name, value, frame, { append, named: named || arrayNamed(state, name)?.named === true });
   } else if (index === undefined) {
     const text = yield* expandAssigned(frame, value);
@@ -51,7 +51,7 @@ export function* assign<W>(part: Assignment, frame: Frame<W>, named = false): Ta
   } else yield* assignItem(name, index, value, frame, append);
 }
 
-function* assignItem<W>(name: string, index: Word, value: Word, frame: Frame<W>, append: boolean): Task<void, W> {
+function* assignItem<W>(name: string, index: Word, value: Word, frame: ExecContext<W>, append: boolean): Task<void, W> {
   const { state } = frame;
   const key = yield* itemKey(frame, name, index);
   const text = yield* expandOne(frame, value);
@@ -70,14 +70,14 @@ interface Element {
 function* assignArray<W>(
   name: string,
   value: ArrayValue,
-  frame: Frame<W>,
+  frame: ExecContext<W>,
   { append, named }: { readonly append: boolean; readonly named: boolean },
 ): Task<void, W> {
   const elements: Element[] = [];
   for (const element of value.elements) {
     const placed = element.text.startsWith('[') ? placedElement(element.text) : undefined;
     if (placed === undefined) {
-      if (named) throw new CommandProblem(`${name}: ${element.text}: must use subscript when assigning associative array`);
+      if (named) throw new CommandError(`${name}: ${element.text}: must use subscript when assigning associative array`);
       elements.push({ index: undefined, texts: yield* expandWords(frame, [element]) });
       continue;
     }
@@ -108,7 +108,7 @@ function placedElement(text: string): { readonly index: Word; readonly value: Wo
  * Does what concerns arrays in `declare -A m=([k]=v)` and the like.
  * @returns the arguments that are left for the command; undefined if all was done
  */
-export function* declareArrays<W>(command: Command, frame: Frame<W>): Task<Command['args'] | undefined, W> {
+export function* declareArrays<W>(command: Command, frame: ExecContext<W>): Task<Command['args'] | undefined, W> {
   const flags = command.args.flatMap((each) => (each.type === 'Word' && /^-[A-Za-z]+$/.test(each.value) ? [each.value] : []));
   const has = (letter: string): boolean => flags.some((flag) => flag.includes(letter));
   const named = has('A');
@@ -136,11 +136,11 @@ export function* declareArrays<W>(command: Command, frame: Frame<W>): Task<Comma
   return isDone && left.every((each) => each.type === 'Word' && each.value.startsWith('-')) ? undefined : left;
 }
 
-function declareArray<W>({ state }: Frame<W>, name: string, named: boolean): void {
-  if (!/^[A-Za-z_]\w*$/.test(name)) throw new CommandProblem(`declare: ${name}: not a valid identifier`);
+function declareArray<W>({ state }: ExecContext<W>, name: string, named: boolean): void {
+  if (!/^[A-Za-z_]\w*$/.test(name)) throw new CommandError(`declare: ${name}: not a valid identifier`);
   const known = arrayNamed(state, name);
   if (named && known?.named === false && known.items.size > 0)
-    throw new CommandProblem(`declare: ${name}: cannot convert indexed to associative array`);
-  if (!named && known?.named === true) throw new CommandProblem(`declare: ${name}: cannot convert associative to indexed array`);
+    throw new CommandError(`declare: ${name}: cannot convert indexed to associative array`);
+  if (!named && known?.named === true) throw new CommandError(`declare: ${name}: cannot convert associative to indexed array`);
   putArray(state, name, known?.named === named ? known : new ShellArray(named));
 }

@@ -1,6 +1,6 @@
 /** `{a,b}` and `{1..5}`: one word becomes several, before anything else is expanded. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { parse, type Word } from 'unbash';
 
 const WORDS_MAX = 100_000;
@@ -24,7 +24,7 @@ function spread(word: Word, out: string[]): void {
   const at = parts.findIndex((part) => part.type === 'BraceExpansion' && alternatives(part.text) !== undefined);
   const brace = parts[at];
   if (brace === undefined) {
-    if (out.length >= WORDS_MAX) throw new CommandProblem(`braces make at most ${WORDS_MAX} words`);
+    if (out.length >= WORDS_MAX) throw new CommandError(`braces make at most ${WORDS_MAX} words`);
     out.push(word.text);
     return;
   }
@@ -40,7 +40,7 @@ function spread(word: Word, out: string[]): void {
     const next = reread(before + choice + after);
     if (next?.parts?.some((part) => part.type === 'BraceExpansion') === true) spread(next, out);
     else {
-      if (out.length >= WORDS_MAX) throw new CommandProblem(`braces make at most ${WORDS_MAX} words`);
+      if (out.length >= WORDS_MAX) throw new CommandError(`braces make at most ${WORDS_MAX} words`);
       out.push(before + choice + after);
     }
   }
@@ -59,7 +59,7 @@ function sequence(from: string, to: string, step: number): readonly string[] | u
   const numbers = /\d/.test(from) && /\d/.test(to);
   if (!numbers && (/\d/.test(from) || /\d/.test(to))) return undefined;
   const [a, b] = numbers ? [Number(from), Number(to)] : [from.charCodeAt(0), to.charCodeAt(0)];
-  if (Math.abs(b - a) / step > WORDS_MAX) throw new CommandProblem(`braces make at most ${WORDS_MAX} words`);
+  if (Math.abs(b - a) / step > WORDS_MAX) throw new CommandError(`braces make at most ${WORDS_MAX} words`);
   const width = numbers && [from, to].some((n) => /^-?0\d/.test(n)) ? Math.max(from.length, to.length) : 0;
   const out: string[] = [];
   for (let n = a; a <= b ? n <= b : n >= b; n += a <= b ? step : -step)

@@ -1,12 +1,12 @@
 /** Expansion of words: braces, variables, `$(…)`, `$((…))`, splitting, file names. In the order of POSIX, 2.6. */
 
-import { CommandProblem, EndingProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError, EndingProblem } from '#terminal/shell/command-problem.ts';
 import type { ArithmeticExpression, ParameterExpansionPart, Word, WordPart } from 'unbash';
 import { HOME, resolvePath } from '#terminal/file-request.ts';
 import { writtenOut } from '#terminal/shell/words/arithmetic.ts';
 import { expandBraces } from '#terminal/shell/words/braces.ts';
 import { randomNumber } from '#terminal/shell/words/chance.ts';
-import type { Frame } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/frame.ts';
 import { evaluated, integerIn, keyIn, numberIn } from '#terminal/shell/words/numbers.ts';
 import { applyOperation } from '#terminal/shell/words/parameter.ts';
 import { isPattern, matchesPattern, patternFlags, patternOf, textOf, type PatternPiece } from '#terminal/shell/words/pattern.ts';
@@ -40,7 +40,7 @@ class Fields {
   close(): void {
     if (this.#open !== undefined) this.done.push(this.#open);
     this.#open = undefined;
-    if (this.done.length > FIELDS_MAX) throw new CommandProblem(`a command has at most ${FIELDS_MAX} words`);
+    if (this.done.length > FIELDS_MAX) throw new CommandError(`a command has at most ${FIELDS_MAX} words`);
   }
 
   /**
@@ -74,7 +74,7 @@ class Fields {
 }
 
 /** All words of a command. */
-export function* expandWords<W>(frame: Frame<W>, words: readonly Word[]): Task<string[], W> {
+export function* expandWords<W>(frame: ExecContext<W>, words: readonly Word[]): Task<string[], W> {
   const out: string[] = [];
   for (const word of words) {
     for (const single of expandBraces(word)) {
@@ -86,12 +86,12 @@ export function* expandWords<W>(frame: Frame<W>, words: readonly Word[]): Task<s
 }
 
 /** One word where no splitting takes place: an assignment, a redirection's target, `case`. */
-export function* expandOne<W>(frame: Frame<W>, word: Word): Task<string, W> {
+export function* expandOne<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
   return textOf(yield* expandPattern(frame, word));
 }
 
 /** The same with what of it is a pattern. */
-export function* expandPattern<W>(frame: Frame<W>, word: Word): Task<readonly PatternPiece[], W> {
+export function* expandPattern<W>(frame: ExecContext<W>, word: Word): Task<readonly PatternPiece[], W> {
   const fields = new Fields();
   fields.add('');
   yield* addWord(frame, word, fields, 'whole');
@@ -99,14 +99,14 @@ export function* expandPattern<W>(frame: Frame<W>, word: Word): Task<readonly Pa
   return fields.joined();
 }
 
-function* expandFields<W>(frame: Frame<W>, word: Word): Task<PatternPiece[][], W> {
+function* expandFields<W>(frame: ExecContext<W>, word: Word): Task<PatternPiece[][], W> {
   const fields = new Fields();
   yield* addWord(frame, word, fields, 'split');
   fields.close();
   return fields.done;
 }
 
-function* addWord<W>(frame: Frame<W>, word: Word, fields: Fields, quoting: Quoting): Task<void, W> {
+function* addWord<W>(frame: ExecContext<W>, word: Word, fields: Fields, quoting: Quoting): Task<void, W> {
   const { parts } = word;
   if (parts === undefined) {
     fields.add(withHome(frame, word, quoting));
@@ -119,7 +119,7 @@ function* addWord<W>(frame: Frame<W>, word: Word, fields: Fields, quoting: Quoti
 }
 
 /** `~` and `~/…` at the beginning of a word, and in an argument that looks like an assignment: `of=~/x`. */
-function withHome<W>({ state }: Frame<W>, { value, text }: Pick<Word, 'value' | 'text'>, quoting: Quoting): string {
+function withHome<W>({ state }: ExecContext<W>, { value, text }: Pick<Word, 'value' | 'text'>, quoting: Quoting): string {
   const tilde = quoting === 'split' ? /^(?:[A-Za-z_]\w*=)?~(?:\/|$)/ : /^~(?:\/|$)/;
   return tilde.test(text) ? value.replace('~', () => variable(state, 'HOME') ?? HOME) : value;
 }
@@ -128,7 +128,7 @@ function withHome<W>({ state }: Frame<W>, { value, text }: Pick<Word, 'value' | 
 type Quoting = 'split' | 'whole' | 'quoted';
 
 /** `${!name}` where the name's value is `a[1]` or `a[@]`: the expansion of that. */
-function direct<W>({ state }: Frame<W>, part: WordPart): WordPart {
+function direct<W>({ state }: ExecContext<W>, part: WordPart): WordPart {
   if (part.type !== 'ParameterExpansion' || part.prefix !== '!' || part.index !== undefined) return part;
   const [, parameter, text = ''] = /^(\w+)\[(.+)\]$/.exec(valueOf(state, part.parameter) ?? '') ?? [];
   if (parameter === undefined) return part;
@@ -140,7 +140,7 @@ function direct<W>({ state }: Frame<W>, part: WordPart): WordPart {
   };
 }
 
-function* addPart<W>(frame: Frame<W>, written: WordPart, fields: Fields, quoting: Quoting): Task<void, W> {
+function* addPart<W>(frame: ExecContext<W>, written: WordPart, fields: Fields, quoting: Quoting): Task<void, W> {
   const part = direct(frame, written);
   const quoted = quoting !== 'split';
   const put = (text: string): void =>
@@ -203,7 +203,11 @@ function* addPart<W>(frame: Frame<W>, written: WordPart, fields: Fields, quoting
 }
 
 /** Within `[$chars]` and `@($a|b)` variables are expanded and quotes are taken away. */
-function* addGlob<W>(frame: Frame<W>, glob: Extract<WordPart, { readonly type: 'Glob' | 'ExtendedGlob' }>, fields: Fields): Task<void, W> {
+function* addGlob<W>(
+  frame: ExecContext<W>,
+  glob: Extract<WordPart, { readonly type: 'Glob' | 'ExtendedGlob' }>,
+  fields: Fields,
+): Task<void, W> {
   const addWritten = (text: string): void => {
     for (const [i, piece] of text.split(/\\(.)/s).entries()) fields.add(piece, i % 2 === 1);
   };
@@ -217,7 +221,7 @@ function* addGlob<W>(frame: Frame<W>, glob: Extract<WordPart, { readonly type: '
 }
 
 /** The word of `${a:+word}` or `${a:-word}`, if it is what the expansion comes to. */
-function takenWord<W>({ state }: Frame<W>, { parameter, prefix, index, operation }: ParameterExpansionPart): Word | undefined {
+function takenWord<W>({ state }: ExecContext<W>, { parameter, prefix, index, operation }: ParameterExpansionPart): Word | undefined {
   if (operation?.type !== 'Default' || prefix !== undefined || !/^\w+$/.test(parameter) || (index?.text ?? '@') !== '@') return undefined;
   const items = index === undefined ? [] : [...(arrayNamed(state, parameter)?.items.values() ?? [])];
   const value = items.length === 0 ? valueOf(state, parameter) : items.join(' ');
@@ -233,7 +237,7 @@ const isAllArguments = (part: WordPart): boolean =>
   (part.type === 'SimpleExpansion' && part.text === '$@') ||
   (part.type === 'ParameterExpansion' && part.parameter === '@' && part.operation === undefined && part.prefix === undefined);
 
-const addArguments = <W>(frame: Frame<W>, fields: Fields): void => addItems(frame.state.args, fields);
+const addArguments = <W>(frame: ExecContext<W>, fields: Fields): void => addItems(frame.state.args, fields);
 
 function addItems(items: readonly string[], fields: Fields): void {
   for (const [i, item] of items.entries()) {
@@ -254,11 +258,11 @@ const isChangedArguments = (part: ParameterExpansionPart): boolean =>
   part.index === undefined;
 
 /** `"${*:2}"` is one word. */
-const joinedIfStar = <W>(frame: Frame<W>, { parameter }: ParameterExpansionPart, items: readonly string[]): readonly string[] =>
+const joinedIfStar = <W>(frame: ExecContext<W>, { parameter }: ParameterExpansionPart, items: readonly string[]): readonly string[] =>
   parameter === '*' ? [items.join((variable(frame.state, 'IFS') ?? ' ').slice(0, 1))] : items;
 
 /** What `${a[@]}`, `${a[@]:1:2}`, `${a[@]%.x}`, `${!a[@]}` stand for; a plain variable is an array of one. */
-function* itemsOf<W>(frame: Frame<W>, { parameter, prefix, operation }: ParameterExpansionPart): Task<readonly string[], W> {
+function* itemsOf<W>(frame: ExecContext<W>, { parameter, prefix, operation }: ParameterExpansionPart): Task<readonly string[], W> {
   if (operation?.type === 'Names') return namesWith(frame.state, parameter);
   const isArguments = parameter === '@' || parameter === '*';
   const array = isArguments ? undefined : arrayNamed(frame.state, parameter);
@@ -287,7 +291,7 @@ function* itemsOf<W>(frame: Frame<W>, { parameter, prefix, operation }: Paramete
 }
 
 /** Of `$name`, `$1`, `$?` and the like. */
-export function specialValue<W>(frame: Frame<W>, name: string): string {
+export function specialValue<W>(frame: ExecContext<W>, name: string): string {
   const { state } = frame;
   switch (name) {
     case '?':
@@ -314,7 +318,7 @@ export function specialValue<W>(frame: Frame<W>, name: string): string {
   }
 }
 
-function* parameterValue<W>(frame: Frame<W>, part: ParameterExpansionPart): Task<string, W> {
+function* parameterValue<W>(frame: ExecContext<W>, part: ParameterExpansionPart): Task<string, W> {
   if (part.operation?.type === 'Names') return namesWith(frame.state, part.parameter).join(' ');
   if (part.index !== undefined) return yield* itemValue(frame, part, part.index);
   const name = part.prefix === '!' ? specialValue(frame, part.parameter) : part.parameter;
@@ -328,14 +332,14 @@ function* parameterValue<W>(frame: Frame<W>, part: ParameterExpansionPart): Task
 }
 
 /** `${a[1]}`, `${a[*]}`, `${#a[@]}`. */
-function* itemValue<W>(frame: Frame<W>, part: ParameterExpansionPart, index: Word): Task<string, W> {
+function* itemValue<W>(frame: ExecContext<W>, part: ParameterExpansionPart, index: Word): Task<string, W> {
   const { parameter, prefix, operation } = part;
   const array = arrayNamed(frame.state, parameter);
   if (index.text === '@' || index.text === '*') {
     if (prefix === '#') return String(array?.items.size ?? 0);
     return (yield* itemsOf(frame, part)).join((variable(frame.state, 'IFS') ?? ' ').slice(0, 1));
   }
-  if (prefix === '!') throw new CommandProblem(`${part.text}: not supported here`);
+  if (prefix === '!') throw new CommandError(`${part.text}: not supported here`);
   const item = array?.items.get(yield* itemKey(frame, parameter, index));
   if (prefix === '#') return String(Array.from(item ?? '').length);
   if (operation === undefined) {
@@ -343,17 +347,17 @@ function* itemValue<W>(frame: Frame<W>, part: ParameterExpansionPart, index: Wor
       throw new EndingProblem(`${parameter}[${index.text}]: unbound variable`, endingCode(frame.state));
     return item ?? '';
   }
-  if (operation.operator.endsWith('=')) throw new CommandProblem(`${part.text}: not supported here`);
+  if (operation.operator.endsWith('=')) throw new CommandError(`${part.text}: not supported here`);
   return yield* applyOperation(frame, `${parameter}[${index.text}]`, item, operation, (word) => expandPattern(frame, word));
 }
 
 /** What an index means: of a number its value, else a name. */
-export function* itemKey<W>(frame: Frame<W>, name: string, index: Word): Task<string, W> {
+export function* itemKey<W>(frame: ExecContext<W>, name: string, index: Word): Task<string, W> {
   return keyIn(frame, name, yield* expandOne(frame, index), arrayNamed(frame.state, name));
 }
 
 /** A number of `$((…))` or `((…))`; words in it are expanded first. */
-export function* arithmetic<W>(frame: Frame<W>, expression: ArithmeticExpression): Task<bigint, W> {
+export function* arithmetic<W>(frame: ExecContext<W>, expression: ArithmeticExpression): Task<bigint, W> {
   const words = new Map<ArithmeticExpression, string>();
   yield* gatherWords(frame, expression, words);
   // What is expanded is text: with `x=1+2`, `$x*3` is 7.
@@ -363,7 +367,7 @@ export function* arithmetic<W>(frame: Frame<W>, expression: ArithmeticExpression
   return hasOperators ? integerIn(frame, writtenOut(expression, words)) : evaluated(frame, expression, words);
 }
 
-function* gatherWords<W>(frame: Frame<W>, node: ArithmeticExpression, words: Map<ArithmeticExpression, string>): Task<void, W> {
+function* gatherWords<W>(frame: ExecContext<W>, node: ArithmeticExpression, words: Map<ArithmeticExpression, string>): Task<void, W> {
   switch (node.type) {
     case 'ArithmeticWord': {
       if (node.parts === undefined) {
@@ -396,7 +400,7 @@ function* gatherWords<W>(frame: Frame<W>, node: ArithmeticExpression, words: Map
 }
 
 /** The text of a here-document or a here-string's word list. */
-export function* expandParts<W>(frame: Frame<W>, parts: readonly WordPart[]): Task<string, W> {
+export function* expandParts<W>(frame: ExecContext<W>, parts: readonly WordPart[]): Task<string, W> {
   const fields = new Fields();
   fields.add('');
   for (const part of parts) yield* addPart(frame, part, fields, 'quoted');
@@ -405,15 +409,15 @@ export function* expandParts<W>(frame: Frame<W>, parts: readonly WordPart[]): Ta
 }
 
 /** File names that match; the word itself if none does. */
-function* matchNames<W>(frame: Frame<W>, field: readonly PatternPiece[]): Task<readonly string[], W> {
+function* matchNames<W>(frame: ExecContext<W>, field: readonly PatternPiece[]): Task<readonly string[], W> {
   const text = textOf(field);
   if (field.every((p) => p.literal) || frame.state.options.has('f')) return [text];
   const names = yield* filesMatching(frame, patternOf(field));
-  if (names.length === 0 && frame.state.options.has('failglob')) throw new CommandProblem(`no match: ${text}`);
+  if (names.length === 0 && frame.state.options.has('failglob')) throw new CommandError(`no match: ${text}`);
   return names.length > 0 || frame.state.options.has('nullglob') ? names : [text];
 }
 
-export function* filesMatching<W>(frame: Frame<W>, pattern: string): Task<readonly string[], W> {
+export function* filesMatching<W>(frame: ExecContext<W>, pattern: string): Task<readonly string[], W> {
   if (pattern.length > PATH_LENGTH_MAX) return [];
   const { options, cwd, shared } = frame.state;
   const above = /^\/*(?:\.{1,2}\/+)*/.exec(pattern)?.[0] ?? '';

@@ -1,33 +1,33 @@
 /** Numbers in a shell whose words are expanded already: `let`, indexes of arrays, and what `$((…))` comes to. */
 
-import { CommandProblem, EndingProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError, EndingProblem } from '#terminal/shell/command-problem.ts';
 import { parse, type ArithmeticExpression } from 'unbash';
 import { ArithmeticProblem, evaluate } from '#terminal/shell/words/arithmetic.ts';
 import { randomNumber } from '#terminal/shell/words/chance.ts';
 import type { ShellArray } from '#terminal/shell/words/arrays.ts';
-import type { Frame } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/frame.ts';
 import { arrayNamed, ownArray, setVariable, variable, endingCode } from '#terminal/shell/state.ts';
 
 /** A number in words that are expanded already, such as of `let`. */
-export const numberIn = <W>(frame: Frame<W>, text: string): number => Number(integerIn(frame, text));
+export const numberIn = <W>(frame: ExecContext<W>, text: string): number => Number(integerIn(frame, text));
 
 /** Indexes, and variables whose values are expressions, within each other. */
 const NESTING_MAX = 5;
 
 /** The same with all 64 bits. */
-export function integerIn<W>(frame: Frame<W>, text: string, nesting = 0): bigint {
-  if (nesting > NESTING_MAX) throw new CommandProblem(`${text}: expression recursion level exceeded`);
+export function integerIn<W>(frame: ExecContext<W>, text: string, nesting = 0): bigint {
+  if (nesting > NESTING_MAX) throw new CommandError(`${text}: expression recursion level exceeded`);
   if (/^\s*[1-9]\d{0,15}\s*$/.test(text)) return BigInt(text);
   const { commands, errors = [] } = parse(`((${text}))`);
   const command = commands[0]?.command;
   if (text.trim() === '') return 0n;
   if (errors.length > 0 || commands.length !== 1 || command?.type !== 'ArithmeticCommand' || command.expression === undefined)
-    throw new CommandProblem(`${text}: syntax error in expression`);
+    throw new CommandError(`${text}: syntax error in expression`);
   return evaluated(frame, command.expression, new Map(), nesting);
 }
 
 export function evaluated<W>(
-  frame: Frame<W>,
+  frame: ExecContext<W>,
   expression: ArithmeticExpression,
   words: ReadonlyMap<ArithmeticExpression, string>,
   nesting = 0,
@@ -53,22 +53,22 @@ export function evaluated<W>(
       word: (node) => words.get(node),
     });
   } catch (error) {
-    if (error instanceof ArithmeticProblem) throw new CommandProblem(error.message);
+    if (error instanceof ArithmeticProblem) throw new CommandError(error.message);
     throw error;
   }
 }
 
 /** Where an item of an array lies whose index is expanded already: of a number its value, else the name. */
-export function keyIn<W>(frame: Frame<W>, name: string, index: string, array: ShellArray | undefined, nesting = 0): string {
+export function keyIn<W>(frame: ExecContext<W>, name: string, index: string, array: ShellArray | undefined, nesting = 0): string {
   if (array?.named === true) return index;
   const number = Number(integerIn(frame, index, nesting));
   const key = array === undefined ? (number < 0 ? undefined : String(number)) : array.keyOf(number);
-  if (key === undefined) throw new CommandProblem(`${name}[${index}]: bad array subscript`);
+  if (key === undefined) throw new CommandError(`${name}[${index}]: bad array subscript`);
   return key;
 }
 
 /** Sets `a` or `a[1]`. */
-export function assignTo<W>(frame: Frame<W>, place: string, value: string): void {
+export function assignTo<W>(frame: ExecContext<W>, place: string, value: string): void {
   const [, name, index = ''] = /^(\w+)\[(.+)\]$/s.exec(place) ?? [];
   if (name === undefined) return setVariable(frame.state, place, value);
   const array = ownArray(frame.state, name);
@@ -76,7 +76,7 @@ export function assignTo<W>(frame: Frame<W>, place: string, value: string): void
 }
 
 /** `unset 'a[1]'`. */
-export function unsetItem<W>(frame: Frame<W>, name: string, index: string): void {
+export function unsetItem<W>(frame: ExecContext<W>, name: string, index: string): void {
   if (arrayNamed(frame.state, name) === undefined) return;
   const array = ownArray(frame.state, name);
   array.delete(keyIn(frame, name, index, array));

@@ -1,8 +1,8 @@
 /** `${name…}`: defaults, lengths, cuts and replacements. */
 
-import { CommandProblem, EndingProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError, EndingProblem } from '#terminal/shell/command-problem.ts';
 import type { ParameterOperation, Word } from 'unbash';
-import type { Frame } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/frame.ts';
 import { patternFlags, patternOf, patternRegex, textOf, type PatternPiece } from '#terminal/shell/words/pattern.ts';
 import { endingCode, setVariable } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
@@ -15,7 +15,7 @@ type Expand<W> = (word: Word) => Task<readonly PatternPiece[], W>;
 
 /** @param value undefined if the variable is not set */
 export function* applyOperation<W>(
-  frame: Frame<W>,
+  frame: ExecContext<W>,
   name: string,
   value: string | undefined,
   operation: ParameterOperation,
@@ -52,12 +52,12 @@ export function* applyOperation<W>(
     case 'Transform':
     case 'Names':
     case 'Unknown':
-      throw new CommandProblem(`\${${name}${operation.operator}…}: not supported here`);
+      throw new CommandError(`\${${name}${operation.operator}…}: not supported here`);
   }
 }
 
 function* orDefault<W>(
-  frame: Frame<W>,
+  frame: ExecContext<W>,
   name: string,
   value: string | undefined,
   operation: Extract<ParameterOperation, { readonly type: 'Default' }>,

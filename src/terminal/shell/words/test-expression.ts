@@ -1,12 +1,12 @@
 /** `[[ … ]]`, and the `test` and `[` commands. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { TestExpression, Word } from 'unbash';
 import { resolvePath } from '#terminal/file-request.ts';
 import { regexOf } from '#terminal/shell/regex/regex.ts';
 import { isDevice } from '#terminal/shell/words/chance.ts';
 import { expandOne, expandPattern, expandParts } from '#terminal/shell/words/expand.ts';
-import type { Frame } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/frame.ts';
 import { matchesPattern, patternFlags } from '#terminal/shell/words/pattern.ts';
 import { ShellArray } from '#terminal/shell/words/arrays.ts';
 import { arrayNamed, putArray, variable, type ShellState } from '#terminal/shell/state.ts';
@@ -14,8 +14,8 @@ import type { Task } from '#terminal/shell/task.ts';
 import { numberIn } from '#terminal/shell/words/numbers.ts';
 import { patternText } from '#base/text/pattern-text.ts';
 
-/** `[[ … ]]`. @throws CommandProblem */
-export function* testExpression<W>(frame: Frame<W>, node: TestExpression): Task<boolean, W> {
+/** `[[ … ]]`. @throws CommandError */
+export function* testExpression<W>(frame: ExecContext<W>, node: TestExpression): Task<boolean, W> {
   switch (node.type) {
     case 'TestUnary':
       return yield* unary(frame, node.operator, yield* expandOne(frame, node.operand));
@@ -57,7 +57,7 @@ const withPlainSets = (source: string): string =>
   );
 
 /** The right side of `=~`: what is quoted, or follows a backslash, means itself. */
-function* expressionOf<W>(frame: Frame<W>, word: Word): Task<string, W> {
+function* expressionOf<W>(frame: ExecContext<W>, word: Word): Task<string, W> {
   const unquoted = (text: string): string => text.replace(/\\(\w)|(\\.)/g, '$1$2');
   if (word.parts === undefined) return withPlainSets(unquoted(word.text));
   let source = '';
@@ -68,8 +68,8 @@ function* expressionOf<W>(frame: Frame<W>, word: Word): Task<string, W> {
   return word.text.includes('[') ? withPlainSets(source) : source;
 }
 
-/** `test` and `[` over their words. @throws CommandProblem */
-export function* testWords<W>(frame: Frame<W>, words: readonly string[]): Task<boolean, W> {
+/** `test` and `[` over their words. @throws CommandError */
+export function* testWords<W>(frame: ExecContext<W>, words: readonly string[]): Task<boolean, W> {
   const open = words.length > 3 ? words.lastIndexOf('(') : -1;
   const close = open < 0 ? -1 : words.indexOf(')', open);
   if (close > 0) {
@@ -87,14 +87,14 @@ export function* testWords<W>(frame: Frame<W>, words: readonly string[]): Task<b
   if (a === '!' && b !== undefined) return !(yield* testWords(frame, words.slice(1)));
   if (b === undefined) return a !== '';
   if (c === undefined) return yield* unary(frame, a, b);
-  if (words.length > 3) throw new CommandProblem('test: too many arguments', 2);
+  if (words.length > 3) throw new CommandError('test: too many arguments', 2);
   return OF_FILES.has(b) ? yield* compareFiles(frame, a, b, c) : compare(a, b, c);
 }
 
 const OF_FILES: ReadonlySet<string> = new Set(['-nt', '-ot', '-ef']);
 
 /** Newer, older, the same: a file that is not there is older than any. */
-function* compareFiles<W>(frame: Frame<W>, left: string, operator: string, right: string): Task<boolean, W> {
+function* compareFiles<W>(frame: ExecContext<W>, left: string, operator: string, right: string): Task<boolean, W> {
   const ages: number[] = [];
   for (const name of [left, right]) {
     const answer = yield* frame.state.shared.host.file({ type: 'list', path: resolvePath(name, frame.state.cwd) });
@@ -111,7 +111,7 @@ function isSet<W>(state: ShellState<W>, text: string): boolean {
   return name === '' ? variable(state, text) !== undefined : arrayNamed(state, name)?.items.has(item) === true;
 }
 
-function* unary<W>(frame: Frame<W>, operator: string, value: string): Task<boolean, W> {
+function* unary<W>(frame: ExecContext<W>, operator: string, value: string): Task<boolean, W> {
   switch (operator) {
     case '-z':
       return value === '';
@@ -153,7 +153,7 @@ function* unary<W>(frame: Frame<W>, operator: string, value: string): Task<boole
       return operator === '-s' ? answer.folder || (answer.entries[0]?.bytes ?? 0) > 0 : true;
     }
     default:
-      throw new CommandProblem(`test: ${operator}: unary operator expected`, 2);
+      throw new CommandError(`test: ${operator}: unary operator expected`, 2);
   }
 }
 
@@ -183,11 +183,11 @@ function compare(left: string, operator: string, right: string): boolean {
     case '-ge':
       return numberOf(left) >= numberOf(right);
     default:
-      throw new CommandProblem(`test: ${operator}: binary operator expected`, 2);
+      throw new CommandError(`test: ${operator}: binary operator expected`, 2);
   }
 }
 
 function numberOf(text: string): bigint {
   if (/^\s*[+-]?\d+\s*$/.test(text)) return BigInt(text);
-  throw new CommandProblem(`test: ${text}: integer expression expected`, 2);
+  throw new CommandError(`test: ${text}: integer expression expected`, 2);
 }

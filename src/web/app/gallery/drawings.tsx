@@ -5,13 +5,13 @@
 
 import type { JSX } from 'react';
 import type { BookmarkView, BranchView } from '#protocol/conductor.ts';
-import type { TapeItem } from '#protocol/feed.ts';
+import type { TimelineItem } from '#protocol/feed.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
-import type { FlightRecord, History } from '#protocol/history.ts';
+import type { FlightRecord, SpaceTimeData } from '#protocol/history.ts';
 import { chineseIncident } from '#analysis/incident/messages/zh.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { IncidentDrawing } from '#web/features/analysis/incident/drawing/IncidentDrawing.tsx';
 import { incidentScene } from '#web/features/analysis/incident/drawing/incident-scene.ts';
 import { LogDrawing } from '#web/features/log/drawing/LogDrawing.tsx';
@@ -21,19 +21,19 @@ import { BundleDrawing, MessageDrawing, MessageGlyph } from '#web/features/clust
 import { placeMessages, type MessageForm } from '#web/features/cluster/drawing/message-place.ts';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import { spaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
-import { stageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import { clusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
 import { crownAbove } from '#web/features/cluster/drawing/stage-shape.ts';
 import { decidedScene } from '#web/features/timeline/drawing/decided-scene.ts';
-import { TAPE_ROWS, TapeDrawing } from '#web/features/timeline/drawing/TapeDrawing.tsx';
-import { tapeScene } from '#web/features/timeline/drawing/tape-scene.ts';
-import { tapeStrip } from '#web/features/timeline/drawing/tape-strip.ts';
-import { TapeStripDrawing } from '#web/features/timeline/drawing/TapeStripDrawing.tsx';
+import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TapeDrawing.tsx';
+import { timelineScene } from '#web/features/timeline/drawing/tape-scene.ts';
+import { timelineStrip } from '#web/features/timeline/drawing/tape-strip.ts';
+import { TimelineStripDrawing } from '#web/features/timeline/drawing/TapeStripDrawing.tsx';
 import { sampleIncident } from '#web/shared/testing/sample-incident.ts';
 import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
 
 export interface SampleDrawing {
   readonly name: string;
-  readonly draw: (words: Catalogue) => JSX.Element;
+  readonly draw: (words: LocaleMessages) => JSX.Element;
 }
 
 const SECOND = 1_000_000;
@@ -73,14 +73,14 @@ const FORMS: readonly MessageForm[] = [
 ];
 
 /** Members, links, cuts and messages of a ring, as the stage composes them but for its buttons. */
-function ring(count: number, width: number, height: number, words: Catalogue): JSX.Element {
+function ring(count: number, width: number, height: number, words: LocaleMessages): JSX.Element {
   const members = sampleMembers(count).map((each, at) => ({
     ...each,
     ...(at === 1 ? { role: 'leader' as const, term: 3 } : {}),
     ...(at === 2 ? { life: 'dead' as const } : {}),
   }));
   const sides = count < 5 ? [] : [members.slice(0, 2).map(({ name }) => name), members.slice(2).map(({ name }) => name)];
-  const scene = stageScene({ members, clients: [], links: [], partition: sides }, width, height);
+  const scene = clusterViewScene({ members, clients: [], links: [], partition: sides }, width, height);
   const messages = [
     sampleMessage({ from: 'etcd-2', to: 'etcd-1' }),
     sampleMessage({ id: 2, kind: 'vote', from: 'etcd-1', to: 'etcd-3', lost: { at: 0.4, reason: 'cut' } }),
@@ -162,7 +162,7 @@ const log: SampleDrawing = {
   },
 };
 
-const tapeItems: readonly TapeItem[] = [
+const timelineItems: readonly TimelineItem[] = [
   { type: 'term', term: 1, from: 0, leader: undefined, leaderFrom: undefined },
   { type: 'term', term: 2, from: 1.1 * SECOND, leader: 'etcd-1', leaderFrom: 1.15 * SECOND },
   { type: 'mark', at: 1.1 * SECOND, kind: 'election', label: 'etcd-1' },
@@ -173,12 +173,14 @@ const tapeItems: readonly TapeItem[] = [
 
 const tape: SampleDrawing = {
   name: 'tape: terms, marks, commands, the past',
-  draw: (words) => <TapeDrawing scene={tapeScene(tapeItems, 3 * SECOND, 720, 4 * SECOND)} words={words} time="3.000 s" />,
+  draw: (words) => <TimelineDrawing scene={timelineScene(timelineItems, 3 * SECOND, 720, 4 * SECOND)} words={words} time="3.000 s" />,
 };
 
-const forgottenTape: SampleDrawing = {
+const forgottenTimeline: SampleDrawing = {
   name: 'tape: what came before has fallen away',
-  draw: (words) => <TapeDrawing scene={tapeScene(tapeItems, 4 * SECOND, 720, 4 * SECOND, 1.6 * SECOND)} words={words} time="4.000 s" />,
+  draw: (words) => (
+    <TimelineDrawing scene={timelineScene(timelineItems, 4 * SECOND, 720, 4 * SECOND, 1.6 * SECOND)} words={words} time="4.000 s" />
+  ),
 };
 
 const decided = decidedScene(
@@ -193,12 +195,12 @@ const decided = decidedScene(
     replays: 58,
   },
   { head: 4 * SECOND, now: 4 * SECOND, width: 720 },
-  TAPE_ROWS,
+  TIMELINE_ROWS,
 );
 
-const decidedTape: SampleDrawing = {
+const decidedTimeline: SampleDrawing = {
   name: 'tape: how likely an outcome was',
-  draw: (words) => <TapeDrawing scene={tapeScene(tapeItems, 4 * SECOND, 720)} words={words} time="4.000 s" decided={decided} />,
+  draw: (words) => <TimelineDrawing scene={timelineScene(timelineItems, 4 * SECOND, 720)} words={words} time="4.000 s" decided={decided} />,
 };
 
 const branch = (id: number, changed: Partial<BranchView> = {}): BranchView => ({
@@ -220,8 +222,8 @@ const strip: SampleDrawing = {
       branch(2, { current: true, forkedAt: 2 * SECOND }),
       branch(3, { forkedAt: SECOND, head: 3 * SECOND, name: 'without PreVote' }),
     ];
-    const scene = tapeStrip(branches, bookmarks, { head: 4 * SECOND, now: 4 * SECOND, width: 720 });
-    return <TapeStripDrawing strip={scene} words={words} onBookmark={nothing} onBranch={nothing} />;
+    const scene = timelineStrip(branches, bookmarks, { head: 4 * SECOND, now: 4 * SECOND, width: 720 });
+    return <TimelineStripDrawing strip={scene} words={words} onBookmark={nothing} onBranch={nothing} />;
   },
 };
 
@@ -239,7 +241,7 @@ const flight = (id: number, changed: Partial<FlightRecord>): FlightRecord => ({
   ...changed,
 });
 
-const history: History = {
+const history: SpaceTimeData = {
   since: 0,
   members: ['etcd-1', 'etcd-2', 'etcd-3'],
   clients: ['you'],
@@ -329,8 +331,8 @@ export const SAMPLE_DRAWINGS: readonly SampleDrawing[] = [
   ...rings,
   log,
   tape,
-  forgottenTape,
-  decidedTape,
+  forgottenTimeline,
+  decidedTimeline,
   strip,
   spaceTime,
   incident,

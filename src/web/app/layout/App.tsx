@@ -6,19 +6,19 @@ import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.ts
 import { Header } from '#web/app/layout/Header.tsx';
 import { HintRow } from '#web/app/layout/HintRow.tsx';
 import { LogCard } from '#web/features/log/LogCard.tsx';
-import { Narrator } from '#web/app/layout/Narrator.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { LiveAnnouncer } from '#web/app/layout/Narrator.tsx';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Splitter } from '#web/shared/components/Splitter.tsx';
 import { DropPlace } from '#web/features/share/OpenFile.tsx';
-import { StageCard } from '#web/features/cluster/StageCard.tsx';
-import { TapeCard } from '#web/features/timeline/TapeCard.tsx';
+import { ClusterViewCard } from '#web/features/cluster/StageCard.tsx';
+import { TimelineCard } from '#web/features/timeline/TapeCard.tsx';
 import { WordCard } from '#web/shared/glossary/WordCard.tsx';
 import { useKeyboard } from '#web/shared/commands/use-keyboard.ts';
 import { useSteadyPress } from '#web/shared/hooks/use-steady-press.ts';
 import { NARROW } from '#web/shared/hooks/use-media.ts';
 import { isPanelOpen } from '#web/shared/commands/panels.ts';
 
-const Rail = lazy(async () => ({ default: (await import('#web/app/layout/Rail.tsx')).Rail }));
+const SidePanel = lazy(async () => ({ default: (await import('#web/app/layout/Rail.tsx')).SidePanel }));
 const Terminal = lazy(async () => ({ default: (await import('#web/features/terminal/Terminal.tsx')).Terminal }));
 const RequestBar = lazy(async () => ({ default: (await import('#web/features/client/RequestBar.tsx')).RequestBar }));
 const HelpDialog = lazy(async () => ({ default: (await import('#web/app/layout/HelpDialog.tsx')).HelpDialog }));
@@ -62,7 +62,7 @@ function KeysWait(): JSX.Element {
 
 /** The lesson, if there is one. */
 function Lesson(): JSX.Element | undefined {
-  const lesson = useView((state) => state.lesson);
+  const lesson = useAppState((state) => state.lesson);
   return lesson === undefined ? undefined : (
     <LazyPart className="card" resetKey={lesson.name} fallback={<div className="card" />}>
       <LessonPanel lesson={lesson} />
@@ -72,7 +72,7 @@ function Lesson(): JSX.Element | undefined {
 
 /** The member that the visitor decides for, if there is one; a lesson that hands one over has it in its own panel. */
 function Taken(): JSX.Element | undefined {
-  const isTaken = useView((state) => state.takeover !== undefined && state.lesson === undefined);
+  const isTaken = useAppState((state) => state.takeover !== undefined && state.lesson === undefined);
   return isTaken ? (
     <LazyPart className="card" fallback={<div className="card" />}>
       <TakeoverPanel />
@@ -82,11 +82,11 @@ function Taken(): JSX.Element | undefined {
 
 /** The panels beside the stage, with what resizes them. */
 function Side(): JSX.Element {
-  const words = useWords();
-  const details = useView((state) => isPanelOpen(state, 'details'));
-  const terminal = useView((state) => isPanelOpen(state, 'terminal'));
-  const sizes = useView((state) => state.preferences.sizes);
-  const inLesson = useView((state) => state.lesson !== undefined || state.takeover !== undefined);
+  const words = useMessages();
+  const details = useAppState((state) => isPanelOpen(state, 'details'));
+  const terminal = useAppState((state) => isPanelOpen(state, 'terminal'));
+  const sizes = useAppState((state) => state.preferences.sizes);
+  const inLesson = useAppState((state) => state.lesson !== undefined || state.takeover !== undefined);
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // On a narrow page the panel opens below what is seen. A lesson speaks of the stage, which has to stay.
@@ -110,7 +110,7 @@ function Side(): JSX.Element {
       <Suspense fallback={<div className="card" />}>
         {details && (
           <ErrorBoundary className="card">
-            <Rail />
+            <SidePanel />
           </ErrorBoundary>
         )}
         {both && (
@@ -143,14 +143,14 @@ function LazyRequestBar(): JSX.Element {
 
 /** The tape. Before a room and inside another page the request form takes its place, so that the ring keeps its own. */
 function Foot(): JSX.Element {
-  return useView((state) => state.preferences.request && state.mode !== 'page') ? <LazyRequestBar /> : <TapeCard />;
+  return useAppState((state) => state.preferences.request && state.mode !== 'page') ? <LazyRequestBar /> : <TimelineCard />;
 }
 
 /** The log and the request form, below the stage. */
 function Below(): JSX.Element | undefined {
-  const words = useWords();
-  const log = useView((state) => isPanelOpen(state, 'log'));
-  const request = useView((state) => state.preferences.request && state.mode === 'page');
+  const words = useMessages();
+  const log = useAppState((state) => isPanelOpen(state, 'log'));
+  const request = useAppState((state) => state.preferences.request && state.mode === 'page');
   if (!log && !request) return undefined;
   return (
     <>
@@ -177,7 +177,7 @@ function Below(): JSX.Element | undefined {
 }
 
 function FailedDialog({ message }: { readonly message: JSX.Element }): JSX.Element {
-  return <Dialog title={useWords().failedPart.title}>{message}</Dialog>;
+  return <Dialog title={useMessages().failedPart.title}>{message}</Dialog>;
 }
 
 /** Stands in for a part that has no place in the layout, and reports its failure as a notice. */
@@ -193,8 +193,8 @@ const inDialog = (message: JSX.Element): JSX.Element => <FailedDialog message={m
 const asNotice = (): JSX.Element => <FailedOverlay />;
 
 function Overlays(): JSX.Element {
-  const dialog = useView((state) => state.dialog);
-  const menu = useView((state) => state.menu !== undefined);
+  const dialog = useAppState((state) => state.dialog);
+  const menu = useAppState((state) => state.menu !== undefined);
   return (
     <>
       <ErrorBoundary resetKey={dialog} wrap={inDialog}>
@@ -210,11 +210,11 @@ function Overlays(): JSX.Element {
 }
 
 function Dialogs(): JSX.Element {
-  const dialog = useView((state) => state.dialog);
-  const history = useView((state) => state.history);
-  const snapshot = useView((state) => state.snapshot);
-  const incident = useView((state) => state.incident);
-  const compared = useView((state) => state.compared);
+  const dialog = useAppState((state) => state.dialog);
+  const history = useAppState((state) => state.history);
+  const snapshot = useAppState((state) => state.snapshot);
+  const incident = useAppState((state) => state.incident);
+  const compared = useAppState((state) => state.compared);
   return (
     <Suspense>
       {dialog === 'help' && <HelpDialog />}
@@ -240,8 +240,8 @@ function Dialogs(): JSX.Element {
 export function App(): JSX.Element {
   useKeyboard();
   useSteadyPress();
-  const width = useView((state) => state.preferences.sizes.side);
-  const side = useView(
+  const width = useAppState((state) => state.preferences.sizes.side);
+  const side = useAppState(
     (state) =>
       isPanelOpen(state, 'details') || isPanelOpen(state, 'terminal') || state.lesson !== undefined || state.takeover !== undefined,
   );
@@ -254,12 +254,12 @@ export function App(): JSX.Element {
       </ErrorBoundary>
       <ErrorBoundary wrap={asNotice}>
         <DropPlace />
-        <Narrator />
+        <LiveAnnouncer />
       </ErrorBoundary>
       <main className={side ? 'work work-with-side' : 'work'}>
         <div className="column">
           <ErrorBoundary className="card failed-stage">
-            <StageCard />
+            <ClusterViewCard />
           </ErrorBoundary>
           <Below />
         </div>

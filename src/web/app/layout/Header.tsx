@@ -1,38 +1,38 @@
 /** The page's head: its name, the run, the headline, and what concerns the page itself. */
 
 import type { JSX } from 'react';
-import { phraseText, type Phrase } from '#web/i18n/phrase.ts';
+import { phraseText, type RichText } from '#web/i18n/phrase.ts';
 import { situationOf } from '#web/i18n/situation.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
-import { PhraseText } from '#web/shared/glossary/PhraseText.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { RichTextView } from '#web/shared/glossary/PhraseText.tsx';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useFittingType } from '#web/shared/hooks/use-fitting-type.ts';
 
 function Headline(): JSX.Element {
-  const words = useWords();
-  const headline = useView((state) => state.frame?.headline);
-  const members = useView((state) => state.frame?.members);
-  const partition = useView((state) => state.frame?.partition);
-  const safety = useView((state) => state.frame?.safety);
+  const words = useMessages();
+  const headline = useAppState((state) => state.frame?.headline);
+  const members = useAppState((state) => state.frame?.members);
+  const partition = useAppState((state) => state.frame?.partition);
+  const safety = useAppState((state) => state.frame?.safety);
   if (headline === undefined || members === undefined || partition === undefined || safety === undefined)
     return <p className="headline">{words.loading}</p>;
   const situation = situationOf({ headline, members, partition, safety });
   return <Sentence phrase={words.headline(situation)} violated={situation.broken !== undefined} />;
 }
 
-function Sentence({ phrase, violated }: { readonly phrase: Phrase; readonly violated: boolean }): JSX.Element {
+function Sentence({ phrase, violated }: { readonly phrase: RichText; readonly violated: boolean }): JSX.Element {
   const text = phraseText(phrase);
   const ref = useFittingType(text, 'headline-long');
   return (
     <p ref={ref} className={violated ? 'headline headline-violated' : 'headline'} role="status" aria-live="off" aria-label={text}>
-      <PhraseText phrase={phrase} />
+      <RichTextView phrase={phrase} />
     </p>
   );
 }
 
 /** Inside another page: back to what its author shows, and out to where there is room. */
 function EmbedTools(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { openAgain, openWhole } = useActions();
   return (
     <nav className="embed-tools" aria-label={words.name}>
@@ -51,11 +51,11 @@ function EmbedTools(): JSX.Element {
 }
 
 export function Header(): JSX.Element {
-  const words = useWords();
-  const run = useView((state) => state.frame?.run);
-  const language = useView((state) => state.language);
-  const theme = useView((state) => state.theme);
-  const mode = useView((state) => state.mode);
+  const words = useMessages();
+  const run = useAppState((state) => state.frame?.run);
+  const language = useAppState((state) => state.language);
+  const theme = useAppState((state) => state.theme);
+  const mode = useAppState((state) => state.mode);
   const { show } = useActions();
   const other = theme === 'light' ? 'dark' : 'light';
   return (

@@ -10,7 +10,7 @@ import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { Legend } from '#web/features/cluster/Legend.tsx';
 import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
 import { GlossaryList } from '#web/shared/glossary/GlossaryList.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 type SampleName = 'leader' | 'follower' | 'candidate' | 'frozen' | 'dead' | 'stale';
 
@@ -36,7 +36,7 @@ const SAMPLES: readonly (readonly [SampleName, MemberView])[] = [
 ];
 
 function Samples(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   return (
     <ul className="samples">
       {SAMPLES.map(([name, member]) => (
@@ -56,9 +56,9 @@ function Samples(): JSX.Element {
 }
 
 function DeleteStored(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { deleteStored } = useActions();
-  const storage = useView((state) => state.frame?.run.storage);
+  const storage = useAppState((state) => state.frame?.run.storage);
   const [sure, setSure] = useState(false);
   return (
     <p className="delete-stored">
@@ -80,7 +80,7 @@ function DeleteStored(): JSX.Element {
 }
 
 export function HelpDialog(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   return (
     <Dialog title={words.help.title}>
       {words.help.about.map((paragraph) => (

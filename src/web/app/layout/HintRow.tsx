@@ -3,19 +3,19 @@
 import type { JSX } from 'react';
 import { chooseHint, type Hint } from '#web/app/layout/hint-choice.ts';
 import { Invitation, isInvited, LessonButton } from '#web/features/course/Invitation.tsx';
-import { useActions, usePage, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, usePage, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useNotice } from '#web/app/layout/Notices.tsx';
 import { Explained } from '#web/shared/glossary/Explained.tsx';
-import { bringStageIntoView, isPanelOpen, openPanel, type Panel } from '#web/shared/commands/panels.ts';
+import { bringClusterViewIntoView, isPanelOpen, openPanel, type Panel } from '#web/shared/commands/panels.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 
 function useHintAction(): (hint: Hint) => void {
   const { playground } = usePage();
   const { actions } = playground;
-  const playing = useView((state) => state.frame?.playing ?? false);
+  const playing = useAppState((state) => state.frame?.playing ?? false);
   return ({ id, who }) => {
     // A hint that opens a panel goes on to that.
-    bringStageIntoView();
+    bringClusterViewIntoView();
     switch (id) {
       case 'put':
         actions.prefer({ request: true });
@@ -72,14 +72,14 @@ function useHintAction(): (hint: Hint) => void {
 }
 
 function HintText(): JSX.Element {
-  const words = useWords();
-  const members = useView((state) => state.frame?.members);
-  const partition = useView((state) => state.frame?.partition);
-  const headline = useView((state) => state.frame?.headline);
-  const playing = useView((state) => state.frame?.playing ?? false);
-  const waiting = useView((state) => state.requests.some(({ output }) => output.busy));
-  const seen = useView((state) => state.preferences.seen);
-  const needsTime = useView((state) => state.needsTime);
+  const words = useMessages();
+  const members = useAppState((state) => state.frame?.members);
+  const partition = useAppState((state) => state.frame?.partition);
+  const headline = useAppState((state) => state.frame?.headline);
+  const playing = useAppState((state) => state.frame?.playing ?? false);
+  const waiting = useAppState((state) => state.requests.some(({ output }) => output.busy));
+  const seen = useAppState((state) => state.preferences.seen);
+  const needsTime = useAppState((state) => state.needsTime);
   const { play } = useActions();
   const act = useHintAction();
   if (needsTime) {
@@ -119,8 +119,8 @@ function HintText(): JSX.Element {
 }
 
 function PanelButton({ panel }: { readonly panel: Panel }): JSX.Element {
-  const words = useWords();
-  const isOpen = useView((state) => isPanelOpen(state, panel));
+  const words = useMessages();
+  const isOpen = useAppState((state) => isPanelOpen(state, panel));
   return (
     <CommandButton id={panel} className="button" aria-pressed={isOpen} showsKey>
       {words.panels[panel]}
@@ -129,9 +129,9 @@ function PanelButton({ panel }: { readonly panel: Panel }): JSX.Element {
 }
 
 export function HintRow(): JSX.Element {
-  const words = useWords();
-  const inLesson = useView((state) => state.lesson !== undefined || state.takeover !== undefined);
-  const invited = useView((state) => isInvited(state) && !state.needsTime && state.takeover === undefined);
+  const words = useMessages();
+  const inLesson = useAppState((state) => state.lesson !== undefined || state.takeover !== undefined);
+  const invited = useAppState((state) => isInvited(state) && !state.needsTime && state.takeover === undefined);
   const notice = useNotice();
   return (
     <section className="hint-row" aria-label={words.actions.next}>

@@ -3,9 +3,9 @@
  */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
-import type { FeedFact, FeedItem } from '#protocol/feed.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
-import { usePage, useWords } from '#web/shared/hooks/playground-context.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 
 /** Wall time between two announcements, ms. */
@@ -13,7 +13,7 @@ const PAUSE = 4_000;
 /** Sentences of one announcement; the newest. */
 const SENTENCES_MAX = 4;
 
-const WORTH_HEARING: ReadonlySet<FeedFact['type']> = new Set<FeedFact['type']>([
+const WORTH_HEARING: ReadonlySet<FeedEvent['type']> = new Set<FeedEvent['type']>([
   'became-candidate',
   'became-leader',
   'stepped-down',
@@ -34,7 +34,7 @@ const WORTH_HEARING: ReadonlySet<FeedFact['type']> = new Set<FeedFact['type']>([
 ]);
 
 /** What is said about some facts: of commits the last one alone, and at most a few sentences. */
-export function narration(items: readonly FeedItem[], words: Catalogue): string {
+export function narration(items: readonly FeedItem[], words: LocaleMessages): string {
   const worth = items.filter(({ fact }) => WORTH_HEARING.has(fact.type));
   const lastCommit = worth.findLast(({ fact }) => fact.type === 'committed');
   const sentences = worth
@@ -62,8 +62,8 @@ export function unheard(feed: readonly FeedItem[], { generation, seq }: Heard, h
   return generation !== heard.generation || seq < heard.seq ? feed : feed.filter((item) => item.seq > heard.seq);
 }
 
-export function Narrator(): JSX.Element {
-  const words = useWords();
+export function LiveAnnouncer(): JSX.Element {
+  const words = useMessages();
   const { playground } = usePage();
   const heard = useRef<Heard>({ generation: -1, seq: -1 });
   const [text, setText] = useState('');

@@ -4,19 +4,19 @@
  */
 
 import { useEffect, useRef, useState, type SubmitEvent, type JSX } from 'react';
-import { DEFAULT_PROFILE, isFrom, profileOf, type Profile } from '#base/profile.ts';
+import { DEFAULT_PROFILE, isFrom, profileOf, type EtcdVersion } from '#base/profile.ts';
 import { newLine, type NewClusterInput } from '#web/store/command-lines.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const SIZES = [1, 3, 5, 7] as const;
 /** The default first. */
-const CHOICE: readonly Profile[] = ['3.5', '3.6', '3.4.23'];
+const CHOICE: readonly EtcdVersion[] = ['3.5', '3.6', '3.4.23'];
 
 /** What is chosen beyond members and seed; each has etcd's default until somebody changes it. */
 interface More {
-  readonly profile: Profile;
+  readonly profile: EtcdVersion;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
   readonly enableV2: boolean;
@@ -26,7 +26,7 @@ interface More {
 }
 
 /** PreVote is on by default from 3.5. */
-const preVoteOf = (profile: Profile): boolean => isFrom(profile, '3.5');
+const preVoteOf = (profile: EtcdVersion): boolean => isFrom(profile, '3.5');
 const DEFAULTS: More = {
   profile: '3.5',
   preVote: true,
@@ -60,7 +60,7 @@ interface MoreProps {
 }
 
 function MoreSettings({ more, change, forRelease }: MoreProps): JSX.Element {
-  const words = useWords().newCluster;
+  const words = useMessages().newCluster;
   const release = useRef<HTMLSelectElement>(null);
   useEffect(() => {
     // After the dialog, which begins at its first field.
@@ -125,10 +125,10 @@ function MoreSettings({ more, change, forRelease }: MoreProps): JSX.Element {
 }
 
 export function NewClusterDialog(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { newRun, show } = useActions();
-  const run = useView((state) => state.frame?.run);
-  const forRelease = useView((state) => state.dialog === 'release');
+  const run = useAppState((state) => state.frame?.run);
+  const forRelease = useAppState((state) => state.dialog === 'release');
   const [nodes, setNodes] = useState<number>(run?.nodes ?? 3);
   const [seed, setSeed] = useState(String(run?.seed ?? 1));
   const [more, setMore] = useState(DEFAULTS);

@@ -5,10 +5,10 @@
 import { useEffect, useMemo, useState, type JSX } from 'react';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
 import type { BadParameter, NoticeState } from '#web/store/state.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 function CopyReport({ report }: { readonly report: string }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { copy } = useActions();
   const [copied, setCopied] = useState(false);
   const isSensitive = useMemo(() => sensitiveInRunFile(report).length > 0, [report]);
@@ -32,7 +32,7 @@ const isGrave = ({ notice: { type } }: NoticeState): boolean =>
   type === 'stored-run-broken' || type === 'engine-failed' || type === 'bad-link';
 
 function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { dismissNotice, startOver, goToBranch, bringBack } = useActions();
   const { notice, id } = entry;
   useEffect(() => {
@@ -101,13 +101,13 @@ function NoticeBar({ entry }: { readonly entry: NoticeState }): JSX.Element {
 function ReloadButton(): JSX.Element {
   return (
     <button type="button" className="button" onClick={() => window.location.reload()}>
-      {useWords().notices.reload}
+      {useMessages().notices.reload}
     </button>
   );
 }
 
 function UpdateBar(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { setUpdateReady } = useActions();
   return (
     <div className="told notice" role="status">
@@ -121,7 +121,7 @@ function UpdateBar(): JSX.Element {
 }
 
 function LoadFailureBar(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { setLoadFailed } = useActions();
   return (
     <div className="told notice notice-grave" role="alert">
@@ -138,7 +138,7 @@ function LoadFailureBar(): JSX.Element {
 const QUOTED_MAX = 60;
 
 function BadParameterBar({ name, value, problem }: BadParameter): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { setBadParameter, show } = useActions();
   const list = name.endsWith('scenario') ? 'scenarios' : 'course';
   return (
@@ -168,7 +168,7 @@ const LONG_START = 10_000;
 
 /** The cluster has not started for a while. */
 function useLongStart(): boolean {
-  const opening = useView((state) => state.phase === 'opening');
+  const opening = useAppState((state) => state.phase === 'opening');
   const [isLong, setLong] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setLong(true), LONG_START);
@@ -178,7 +178,7 @@ function useLongStart(): boolean {
 }
 
 function SlowStart(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   return (
     <div className="told notice" role="status">
       <p>{words.slowStart}</p>
@@ -191,14 +191,14 @@ function SlowStart(): JSX.Element {
 
 /** The gravest first, then the newest; undefined if there is nothing to tell. */
 export function useNotice(): JSX.Element | undefined {
-  const words = useWords();
-  const notices = useView((state) => state.notices);
-  const updateReady = useView((state) => state.updateReady);
-  const unopened = useView((state) => state.unopened);
+  const words = useMessages();
+  const notices = useAppState((state) => state.notices);
+  const updateReady = useAppState((state) => state.updateReady);
+  const unopened = useAppState((state) => state.unopened);
   const { dismissUnopened } = useActions();
-  const failure = useView((state) => (state.phase === 'failed' ? state.failure : undefined));
-  const loadFailed = useView((state) => state.loadFailed);
-  const badParameter = useView((state) => state.badParameter);
+  const failure = useAppState((state) => (state.phase === 'failed' ? state.failure : undefined));
+  const loadFailed = useAppState((state) => state.loadFailed);
+  const badParameter = useAppState((state) => state.badParameter);
   const slow = useLongStart();
   if (failure !== undefined)
     return (

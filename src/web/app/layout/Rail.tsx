@@ -1,15 +1,15 @@
 /** The rail of details: why, one member, its data, what is safe. */
 
 import type { JSX, KeyboardEvent } from 'react';
-import { RAIL_TABS, type RailTab } from '#web/store/saved/preferences.ts';
+import { SIDE_PANEL_TABS, type SidePanelTab } from '#web/store/saved/preferences.ts';
 import { DataTab } from '#web/features/data/DataTab.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
 import { MemberTab } from '#web/features/member/MemberTab.tsx';
 import { SafetyTab } from '#web/features/analysis/safety/SafetyTab.tsx';
 import { WhyTab } from '#web/features/analysis/explain/WhyTab.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
-function TabBody({ tab }: { readonly tab: RailTab }): JSX.Element {
+function TabBody({ tab }: { readonly tab: SidePanelTab }): JSX.Element {
   switch (tab) {
     case 'why':
       return <WhyTab />;
@@ -22,13 +22,13 @@ function TabBody({ tab }: { readonly tab: RailTab }): JSX.Element {
   }
 }
 
-export function Rail(): JSX.Element {
-  const words = useWords();
-  const tab = useView((state) => state.preferences.railTab);
+export function SidePanel(): JSX.Element {
+  const words = useMessages();
+  const tab = useAppState((state) => state.preferences.railTab);
   const { prefer } = useActions();
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
     const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-    const next = RAIL_TABS[(RAIL_TABS.indexOf(tab) + step + RAIL_TABS.length) % RAIL_TABS.length];
+    const next = SIDE_PANEL_TABS[(SIDE_PANEL_TABS.indexOf(tab) + step + SIDE_PANEL_TABS.length) % SIDE_PANEL_TABS.length];
     if (step === 0 || next === undefined) return;
     event.preventDefault();
     prefer({ railTab: next });
@@ -37,7 +37,7 @@ export function Rail(): JSX.Element {
   return (
     <section className="card rail" aria-label={words.panels.details}>
       <div className="tabs" role="tablist" aria-label={words.panels.details} onKeyDown={onKeyDown}>
-        {RAIL_TABS.map((each) => (
+        {SIDE_PANEL_TABS.map((each) => (
           <button
             key={each}
             type="button"

@@ -4,14 +4,14 @@ import { useEffect, useRef, useState, type SubmitEvent, type JSX } from 'react';
 import type { RequestInput } from '#web/store/command-lines.ts';
 import type { RequestState } from '#web/store/state.ts';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 type Method = RequestInput['method'];
 const METHODS: readonly Method[] = ['put', 'get', 'del', 'watch'];
 
 function Answer({ request }: { readonly request: RequestState }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { stopRequest } = useActions();
   const { output, input } = request;
   const text = outputText(output);
@@ -49,9 +49,9 @@ function Answer({ request }: { readonly request: RequestState }): JSX.Element {
 }
 
 function useEndpoint(): readonly [string, readonly string[]] {
-  const chosen = useView((state) => state.endpoint);
-  const leader = useView((state) => (state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined));
-  const members = useView((state) => state.frame?.members);
+  const chosen = useAppState((state) => state.endpoint);
+  const leader = useAppState((state) => (state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined));
+  const members = useAppState((state) => state.frame?.members);
   const names = members?.map((member) => member.name) ?? [];
   return [chosen ?? leader ?? names[0] ?? '', names];
 }
@@ -83,9 +83,9 @@ function TextField({ label, value, required, onChange }: TextFieldProps): JSX.El
 }
 
 function RequestForm(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { request, setEndpoint, prefer } = useActions();
-  const covers = useView((state) => state.mode !== 'page');
+  const covers = useAppState((state) => state.mode !== 'page');
   const [endpoint, names] = useEndpoint();
   const [method, setMethod] = useState<Method>('put');
   const [key, setKey] = useState('foo');
@@ -150,8 +150,8 @@ function RequestForm(): JSX.Element {
 }
 
 export function RequestBar(): JSX.Element {
-  const words = useWords();
-  const requests = useView((state) => state.requests);
+  const words = useMessages();
+  const requests = useAppState((state) => state.requests);
   const ref = useRef<HTMLElement>(null);
   const asked = useRef(requests.length > 0);
   useEffect(() => {

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import type { MessageForm } from '#web/features/cluster/drawing/message-place.ts';
 import { MessageGlyph } from '#web/features/cluster/drawing/MessageDrawing.tsx';
-import { useWords } from '#web/shared/hooks/playground-context.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const SHORT: readonly (readonly [MessageForm, 'append' | 'ack' | 'vote' | 'heartbeat' | 'client'])[] = [
   ['append', 'append'],
@@ -13,7 +13,7 @@ const SHORT: readonly (readonly [MessageForm, 'append' | 'ack' | 'vote' | 'heart
 
 /** The shapes of the messages, with their words; `all` adds the rarer ones. */
 export function Legend({ all }: { readonly all: boolean }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const items = all ? [...SHORT, ['nack', 'nack'] as const, ['snapshot', 'snapshot'] as const] : SHORT;
   return (
     <ul className="legend" aria-label={words.legend.title}>

@@ -2,9 +2,9 @@
 
 import type { JSX } from 'react';
 import type { MenuTarget } from '#web/store/state.ts';
-import { instantText } from '#web/i18n/measure.ts';
+import { formatTime } from '#web/i18n/measure.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { faultText, memberStatus } from '#web/features/member/member-status.ts';
@@ -14,7 +14,7 @@ import { TableHead } from '#web/shared/components/TableHead.tsx';
 const MESSAGES_MAX = 40;
 
 function ActionsOf({ target, name }: { readonly target: MenuTarget; readonly name: string }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { openMenu } = useActions();
   return (
     <button
@@ -33,9 +33,9 @@ function ActionsOf({ target, name }: { readonly target: MenuTarget; readonly nam
 }
 
 function Members(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { table } = words.controls;
-  const members = useView((state) => state.frame?.members) ?? [];
+  const members = useAppState((state) => state.frame?.members) ?? [];
   return (
     <table className="table">
       <caption>{table.members}</caption>
@@ -59,10 +59,10 @@ function Members(): JSX.Element {
 }
 
 function Links(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { table } = words.controls;
-  const links = useView((state) => state.frame?.links) ?? [];
-  const partition = useView((state) => state.frame?.partition) ?? [];
+  const links = useAppState((state) => state.frame?.links) ?? [];
+  const partition = useAppState((state) => state.frame?.partition) ?? [];
   return (
     <>
       {partition.length > 1 && (
@@ -95,9 +95,9 @@ function Links(): JSX.Element {
 }
 
 function Messages(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { table } = words.controls;
-  const messages = useView((state) => state.frame?.messages) ?? [];
+  const messages = useAppState((state) => state.frame?.messages) ?? [];
   if (messages.length === 0) return <p className="quiet">{table.noMessages}</p>;
   return (
     <>
@@ -110,7 +110,7 @@ function Messages(): JSX.Element {
               <th scope="row">{words.kinds[kind]}</th>
               <td>{clientName(from, words)}</td>
               <td>{clientName(to, words)}</td>
-              <td className="mono">{lost === undefined ? `${instantText(arrivesAt)} s` : words.legend.lost}</td>
+              <td className="mono">{lost === undefined ? `${formatTime(arrivesAt)} s` : words.legend.lost}</td>
               <td>
                 <ActionsOf target={{ type: 'message', id }} name={words.stage.message(words.kinds[kind], from, to)} />
               </td>
@@ -124,7 +124,7 @@ function Messages(): JSX.Element {
 }
 
 export function RingTable(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   return (
     <div className="ring-table scroll" role="region" tabIndex={0} aria-label={words.controls.table.title}>
       <Members />

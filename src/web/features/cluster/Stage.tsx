@@ -2,39 +2,39 @@
 
 import { useMemo, type JSX } from 'react';
 import type { ClientView } from '#protocol/frame.ts';
-import { stageScene, type StageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import { clusterViewScene, type ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
 import { strokePath } from '#web/features/cluster/drawing/stroke.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
-import { useView, useWords } from '#web/shared/hooks/playground-context.ts';
-import { StageClients } from '#web/features/cluster/StageClients.tsx';
-import { StageLinks } from '#web/features/cluster/StageLinks.tsx';
-import { StageMembers } from '#web/features/cluster/StageMembers.tsx';
-import { StageMessages } from '#web/features/cluster/StageMessages.tsx';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { ClusterViewClients } from '#web/features/cluster/StageClients.tsx';
+import { ClusterViewLinks } from '#web/features/cluster/StageLinks.tsx';
+import { ClusterViewMembers } from '#web/features/cluster/StageMembers.tsx';
+import { ClusterViewMessages } from '#web/features/cluster/StageMessages.tsx';
 import { useStroke, type Stroke } from '#web/features/cluster/use-stroke.ts';
-import { useBare } from '#web/features/cluster/use-bare.ts';
+import { useIsToolbarHidden } from '#web/features/cluster/use-bare.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
 
 /** The visitor stands at the edge of the stage before the first request, too. */
-const VISITOR: ClientView = { name: 'you', frozen: false, activity: undefined, endpoint: undefined };
+const USER: ClientView = { name: 'you', frozen: false, activity: undefined, endpoint: undefined };
 
 /** The scene of the present frame at this size. */
-export function useStageScene(size: Size): StageScene | undefined {
-  const members = useView((state) => state.frame?.members);
-  const clients = useView((state) => state.frame?.clients);
-  const links = useView((state) => state.frame?.links);
-  const partition = useView((state) => state.frame?.partition);
-  const bare = useBare();
+export function useClusterViewScene(size: Size): ClusterViewScene | undefined {
+  const members = useAppState((state) => state.frame?.members);
+  const clients = useAppState((state) => state.frame?.clients);
+  const links = useAppState((state) => state.frame?.links);
+  const partition = useAppState((state) => state.frame?.partition);
+  const bare = useIsToolbarHidden();
   return useMemo(() => {
     if (members === undefined || clients === undefined || links === undefined || partition === undefined || size.width === 0)
       return undefined;
-    const present = clients.length === 0 ? [VISITOR] : clients;
-    return stageScene({ members, clients: present, links, partition }, size.width, size.height, { bare });
+    const present = clients.length === 0 ? [USER] : clients;
+    return clusterViewScene({ members, clients: present, links, partition }, size.width, size.height, { bare });
   }, [members, clients, links, partition, size, bare]);
 }
 
 /** The line under the pen, and what it would do. */
 function StrokeLine({ stroke, width }: { readonly stroke: Stroke; readonly width: number }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { points, meaning } = stroke;
   const at = points.at(-1) ?? { x: 0, y: 0 };
   const text =
@@ -54,8 +54,8 @@ function StrokeLine({ stroke, width }: { readonly stroke: Stroke; readonly width
   );
 }
 
-export function Stage({ scene }: { readonly scene: StageScene }): JSX.Element {
-  const words = useWords();
+export function ClusterView({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
+  const words = useMessages();
   const { ring } = scene;
   const [stroke, handlers] = useStroke(scene);
   const menu = useMenu({ type: 'stage' });
@@ -74,10 +74,10 @@ export function Stage({ scene }: { readonly scene: StageScene }): JSX.Element {
           <path className="hatch-line" d="M0 0V8" />
         </pattern>
       </defs>
-      <StageLinks scene={scene} />
-      <StageClients scene={scene} />
-      <StageMembers scene={scene} />
-      <StageMessages scene={scene} />
+      <ClusterViewLinks scene={scene} />
+      <ClusterViewClients scene={scene} />
+      <ClusterViewMembers scene={scene} />
+      <ClusterViewMessages scene={scene} />
       {stroke !== undefined && <StrokeLine stroke={stroke} width={ring.width} />}
     </svg>
   );

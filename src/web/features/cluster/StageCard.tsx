@@ -6,11 +6,11 @@ import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { Legend } from '#web/features/cluster/Legend.tsx';
 import { MemberCard } from '#web/features/member/MemberCard.tsx';
-import { fittingScale, leastStageHeight, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { fittingScale, leastClusterViewHeight, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
-import { Stage, useStageScene } from '#web/features/cluster/Stage.tsx';
-import { useBare } from '#web/features/cluster/use-bare.ts';
+import { ClusterView, useClusterViewScene } from '#web/features/cluster/Stage.tsx';
+import { useIsToolbarHidden } from '#web/features/cluster/use-bare.ts';
 import { WhatHappened } from '#web/features/cluster/WhatHappened.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 
@@ -18,10 +18,10 @@ const SpaceTime = lazy(async () => ({ default: (await import('#web/features/spac
 const RingTable = lazy(async () => ({ default: (await import('#web/features/cluster/RingTable.tsx')).RingTable }));
 
 function Tools(): JSX.Element {
-  const words = useWords();
-  const request = useView((state) => state.preferences.request);
-  const cut = useView((state) => (state.frame?.partition.length ?? 0) > 1 || (state.frame?.links.some((link) => link.cut) ?? false));
-  const several = useView((state) => (state.frame?.members.length ?? 0) > 1);
+  const words = useMessages();
+  const request = useAppState((state) => state.preferences.request);
+  const cut = useAppState((state) => (state.frame?.partition.length ?? 0) > 1 || (state.frame?.links.some((link) => link.cut) ?? false));
+  const several = useAppState((state) => (state.frame?.members.length ?? 0) > 1);
   return (
     <div className="stage-tools" role="toolbar" aria-label={words.stage.title}>
       <CommandButton id="request" className="button" aria-pressed={request} showsKey>
@@ -41,7 +41,7 @@ function Tools(): JSX.Element {
       <CommandButton id="newCluster" className="button">
         {words.header.newCluster}
       </CommandButton>
-      <StageChoice />
+      <ClusterViewChoice />
       <MoreButton />
     </div>
   );
@@ -49,9 +49,9 @@ function Tools(): JSX.Element {
 
 /** Everything that can be done to what is selected, or to the cluster. */
 function MoreButton(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { openMenu } = useActions();
-  const selected = useView((state) => state.selected);
+  const selected = useAppState((state) => state.selected);
   return (
     <CommandButton
       id="menu"
@@ -68,9 +68,9 @@ function MoreButton(): JSX.Element {
   );
 }
 
-function StageChoice(): JSX.Element {
-  const words = useWords();
-  const time = useView((state) => state.preferences.stage === 'time');
+function ClusterViewChoice(): JSX.Element {
+  const words = useMessages();
+  const time = useAppState((state) => state.preferences.stage === 'time');
   const ref = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     // On a phone the tools are one row that is pulled sideways: what is pressed is seen whole.
@@ -84,9 +84,9 @@ function StageChoice(): JSX.Element {
 }
 
 function ChoosingBar({ chosen }: { readonly chosen: readonly string[] }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { cut, letGo } = useActions();
-  const count = useView((state) => state.frame?.members.length ?? 0);
+  const count = useAppState((state) => state.frame?.members.length ?? 0);
   return (
     <div className="stage-tools choosing" role="toolbar" aria-label={words.actions.cutNetwork}>
       <span className="choosing-text" role="status">
@@ -117,23 +117,23 @@ const SCALE_MAX = { page: undefined, room: 2, embed: 1 } as const;
 /** The least height of the space-time diagram with two rows of tools, px. */
 const SPACE_TIME_HEIGHT = 218;
 
-export function StageCard(): JSX.Element {
-  const words = useWords();
-  const bare = useBare();
+export function ClusterViewCard(): JSX.Element {
+  const words = useMessages();
+  const bare = useIsToolbarHidden();
   const [ref, place] = useSize<HTMLDivElement>();
-  const count = useView((state) => state.frame?.members.length ?? 0);
-  const most = useView((state) => SCALE_MAX[state.mode]);
+  const count = useAppState((state) => state.frame?.members.length ?? 0);
+  const most = useAppState((state) => SCALE_MAX[state.mode]);
   const zoom = most === undefined ? 1 : fittingScale(count, place.width, place.height, most, { bare });
   const size = useMemo(() => ({ width: Math.floor(place.width / zoom), height: Math.floor(place.height / zoom) }), [place, zoom]);
-  const scene = useStageScene(size);
-  const selected = useView((state) => selectedMember(state.selected));
-  const choosing = useView((state) => state.choosing);
-  const detailed = useView((state) => state.preferences.rail && state.preferences.railTab === 'member');
+  const scene = useClusterViewScene(size);
+  const selected = useAppState((state) => selectedMember(state.selected));
+  const choosing = useAppState((state) => state.choosing);
+  const detailed = useAppState((state) => state.preferences.rail && state.preferences.railTab === 'member');
   const shape = scene?.members.find((each) => each.member.name === selected);
-  const wanted = useView(({ preferences }) => (preferences.table ? 'table' : preferences.stage));
+  const wanted = useAppState(({ preferences }) => (preferences.table ? 'table' : preferences.stage));
   // Sides are chosen on the ring.
   const view = choosing === undefined ? wanted : 'ring';
-  const minHeight = Math.max(leastStageHeight(count, size.width, { bare }), view === 'time' ? SPACE_TIME_HEIGHT : 0);
+  const minHeight = Math.max(leastClusterViewHeight(count, size.width, { bare }), view === 'time' ? SPACE_TIME_HEIGHT : 0);
   return (
     <section
       className={`card stage-card${choosing === undefined ? '' : ' stage-choosing'}${bare ? ' stage-bare' : ''}`}
@@ -144,7 +144,7 @@ export function StageCard(): JSX.Element {
       <div className="stage-place" style={most === undefined ? { minHeight } : {}} ref={ref}>
         <div className="stage-area" style={{ zoom }}>
           {scene === undefined && <p className="stage-empty">{words.loading}</p>}
-          {scene !== undefined && view === 'ring' && <Stage scene={scene} />}
+          {scene !== undefined && view === 'ring' && <ClusterView scene={scene} />}
           {scene !== undefined && view === 'table' && (
             <LazyPart>
               <RingTable />

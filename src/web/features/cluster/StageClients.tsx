@@ -2,9 +2,9 @@
 
 import { memo, type JSX, type KeyboardEvent } from 'react';
 import type { ClientShape } from '#web/features/cluster/drawing/client-place.ts';
-import type { StageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { usePointing } from '#web/shared/hooks/use-pointing.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 
@@ -14,10 +14,10 @@ const shortActivity = (activity: string, most: number): string => (activity.leng
 const shortName = (name: string, most: number): string => (name.length > most ? `${name.slice(0, most - 3)}…${name.slice(-2)}` : name);
 
 const Client = memo(function Client({ shape }: { readonly shape: ClientShape }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { select } = useActions();
   const { client, place, label, link, characters, nameCharacters } = shape;
-  const selected = useView((state) => state.selected?.type === 'client' && state.selected.name === client.name);
+  const selected = useAppState((state) => state.selected?.type === 'client' && state.selected.name === client.name);
   const pointing = usePointing({ type: 'client', name: client.name });
   const menu = useMenu({ type: 'client', name: client.name });
   const name = clientName(client.name, words);
@@ -64,7 +64,7 @@ const Client = memo(function Client({ shape }: { readonly shape: ClientShape }):
   );
 });
 
-export function StageClients({ scene }: { readonly scene: StageScene }): JSX.Element {
+export function ClusterViewClients({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
   return (
     <>
       {scene.clients.map((shape) => (

@@ -3,13 +3,13 @@
 import { memo, useRef, useState, type JSX, type PointerEvent } from 'react';
 import type { Selection } from '#protocol/selection.ts';
 import { linkLine } from '#web/store/command-lines.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { between, type Point } from '#web/shared/drawing/point.ts';
 import type { LinkShape } from '#web/features/cluster/drawing/link-shapes.ts';
-import type { StageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
 import { pulledLatency } from '#web/features/cluster/drawing/stroke.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { usePointing } from '#web/shared/hooks/use-pointing.ts';
 import { pointOn } from '#web/shared/hooks/pointer-place.ts';
 
@@ -46,10 +46,10 @@ function OneWay({ link }: { readonly link: LinkShape }): JSX.Element | undefined
   );
 }
 
-const LinkHit = memo(function LinkHit({ link, words }: { readonly link: LinkShape; readonly words: Catalogue }): JSX.Element {
+const LinkHit = memo(function LinkHit({ link, words }: { readonly link: LinkShape; readonly words: LocaleMessages }): JSX.Element {
   const { openMenu, say } = useActions();
   const pointing = usePointing({ type: 'link', from: link.from, to: link.to });
-  const selected = useView((state) => isLink(state.selected, link) || isLink(state.pointed, link));
+  const selected = useAppState((state) => isLink(state.selected, link) || isLink(state.pointed, link));
   const menu = useMenu({ type: 'link', from: link.from, to: link.to });
   const [pull, setPull] = useState<Pull>();
   const pressed = useRef<Pull | undefined>(undefined);
@@ -126,8 +126,8 @@ const LinkHit = memo(function LinkHit({ link, words }: { readonly link: LinkShap
 });
 
 /** Links, cuts across them, and what is written on all of them. */
-export const StageLinks = memo(function StageLinks({ scene }: { readonly scene: StageScene }): JSX.Element {
-  const words = useWords();
+export const ClusterViewLinks = memo(function ClusterViewLinks({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
+  const words = useMessages();
   const { ring } = scene;
   return (
     <g aria-hidden>

@@ -3,12 +3,12 @@
 import { memo, type JSX, type KeyboardEvent } from 'react';
 import { selectedMember } from '#protocol/selection.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
-import { keptOnStage, LABEL_LINE, STAGE_TYPE } from '#web/features/cluster/drawing/stage-boxes.ts';
-import type { StageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import { keptOnClusterView, LABEL_LINE, CLUSTER_VIEW_TYPE } from '#web/features/cluster/drawing/stage-boxes.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
 import type { MemberShape } from '#web/features/cluster/drawing/stage-shape.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useMenu } from '#web/shared/menu/use-menu.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { usePointing } from '#web/shared/hooks/use-pointing.ts';
 import { faultText, memberLabel, memberLines } from '#web/features/member/member-status.ts';
 
@@ -32,11 +32,11 @@ const MemberButton = memo(function MemberButton({
   pressed,
   onOtherSide,
 }: MemberButtonProps): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { member, place, label, radius } = shape;
   const { pick, cut } = useActions();
   const pointing = usePointing({ type: 'member', name: member.name });
-  const canCut = useView((state) => (state.choosing?.length ?? 0) > 0);
+  const canCut = useAppState((state) => (state.choosing?.length ?? 0) > 0);
   const menu = useMenu({ type: 'member', name: member.name });
   const now = useNow(member.timer !== undefined);
   const status = onOtherSide ? [words.stage.sideB] : crowded ? [] : memberLines(member, words);
@@ -82,16 +82,16 @@ const MemberButton = memo(function MemberButton({
       ))}
       {faults !== '' && (
         <text className="member-faults" x={label.x} y={label.y + (status.length + 1) * LABEL_LINE - 1} textAnchor={label.anchor}>
-          {keptOnStage(faults, label, faultType, width)}
+          {keptOnClusterView(faults, label, faultType, width)}
         </text>
       )}
     </g>
   );
 });
 
-export function StageMembers({ scene }: { readonly scene: StageScene }): JSX.Element {
-  const selected = useView((state) => selectedMember(state.selected));
-  const choosing = useView((state) => state.choosing);
+export function ClusterViewMembers({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
+  const selected = useAppState((state) => selectedMember(state.selected));
+  const choosing = useAppState((state) => state.choosing);
   const { ring } = scene;
   return (
     <>
@@ -104,7 +104,7 @@ export function StageMembers({ scene }: { readonly scene: StageScene }): JSX.Ele
             shape={shape}
             crowded={ring.crowded}
             width={ring.width}
-            faultType={STAGE_TYPE[ring.bare ? 'bare' : 'page'].fault}
+            faultType={CLUSTER_VIEW_TYPE[ring.bare ? 'bare' : 'page'].fault}
             pressed={selected === name || chosen}
             onOtherSide={chosen}
           />

@@ -4,10 +4,10 @@ import { useMemo, type JSX, type ReactNode } from 'react';
 import type { CrowdView, MessageView } from '#protocol/frame.ts';
 import { BundleDrawing, MessageDrawing, type Emphasis } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import { placeMessages } from '#web/features/cluster/drawing/message-place.ts';
-import type { StageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
 import { distinctKeys } from '#web/features/space-time/drawing/distinct-keys.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
-import { useActions, usePage, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, usePage, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { usePointing } from '#web/shared/hooks/use-pointing.ts';
 
@@ -16,8 +16,8 @@ const NO_CROWD: readonly CrowdView[] = [];
 
 /** How messages stand to what is selected or pointed at. */
 function useEmphasis(): (id: number) => Emphasis {
-  const { causes, effects } = useView((state) => state.related);
-  const selected = useView((state) => (state.selected?.type === 'message' ? state.selected.id : undefined));
+  const { causes, effects } = useAppState((state) => state.related);
+  const selected = useAppState((state) => (state.selected?.type === 'message' ? state.selected.id : undefined));
   return (id) => (id === selected ? 'selected' : causes.has(id) ? 'cause' : effects.has(id) ? 'effect' : 'none');
 }
 
@@ -44,10 +44,10 @@ function MessageHit({ id, children }: { readonly id: number; readonly children: 
   );
 }
 
-export function StageMessages({ scene }: { readonly scene: StageScene }): JSX.Element {
-  const words = useWords();
-  const messages = useView((state) => state.frame?.messages) ?? NO_MESSAGES;
-  const crowd = useView((state) => state.frame?.crowd) ?? NO_CROWD;
+export function ClusterViewMessages({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
+  const words = useMessages();
+  const messages = useAppState((state) => state.frame?.messages) ?? NO_MESSAGES;
+  const crowd = useAppState((state) => state.frame?.crowd) ?? NO_CROWD;
   const { ticker } = usePage();
   const now = useNow(messages.length > 0);
   const emphasis = useEmphasis();

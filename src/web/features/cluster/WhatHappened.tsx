@@ -5,9 +5,9 @@
 
 import { useEffect, useState, type JSX } from 'react';
 import type { PlaygroundState } from '#web/store/state.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
-import { instantText } from '#web/i18n/measure.ts';
-import { usePage, useWords } from '#web/shared/hooks/playground-context.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import { formatTime } from '#web/i18n/measure.ts';
+import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useFittingType } from '#web/shared/hooks/use-fitting-type.ts';
 import { NOTHING_TOLD, tell, type Event } from '#web/features/cluster/newest-event.ts';
 import { Explained } from '#web/shared/glossary/Explained.tsx';
@@ -38,12 +38,12 @@ function useNewestEvent(): Event | undefined {
   return event;
 }
 
-function sentence(event: Event, words: Catalogue): string {
+function sentence(event: Event, words: LocaleMessages): string {
   return event.type === 'fact' ? words.told.fact(event.item) : words.told[event.type](event.message, words.kinds[event.message.kind]);
 }
 
 export function WhatHappened(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const event = useNewestEvent();
   const text = event === undefined ? '' : sentence(event, words);
   const ref = useFittingType(text, 'what-happened-long');
@@ -51,7 +51,7 @@ export function WhatHappened(): JSX.Element {
     <p ref={ref} className="what-happened" aria-label={words.told.label}>
       {event !== undefined && (
         <>
-          <Explained text={text} /> <span className="what-happened-at">{instantText(event.at)} s</span>
+          <Explained text={text} /> <span className="what-happened-at">{formatTime(event.at)} s</span>
         </>
       )}
     </p>

@@ -1,15 +1,15 @@
 /** What stands under the headline: the newest event, readable, and what a step did. */
 import { describe, expect, it } from 'vitest';
-import type { FeedFact, FeedItem } from '#protocol/feed.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import { NOTHING_TOLD, tell, type Seen, type Telling } from '#web/features/cluster/newest-event.ts';
 
-const APPENDED: FeedFact = { type: 'appended', index: 9, count: 1, label: 'put a 1' };
-const SAVED: FeedFact = { type: 'saved', bytes: 40, lastIndex: 9 };
-const APPLIED: FeedFact = { type: 'applied', index: 9, label: 'put a 1', revision: 2 };
-const COMMITTED: FeedFact = { type: 'committed', index: 9, holders: ['etcd-1', 'etcd-2'] };
+const APPENDED: FeedEvent = { type: 'appended', index: 9, count: 1, label: 'put a 1' };
+const SAVED: FeedEvent = { type: 'saved', bytes: 40, lastIndex: 9 };
+const APPLIED: FeedEvent = { type: 'applied', index: 9, label: 'put a 1', revision: 2 };
+const COMMITTED: FeedEvent = { type: 'committed', index: 9, holders: ['etcd-1', 'etcd-2'] };
 
-const item = (seq: number, fact: FeedFact, at = seq): FeedItem => ({ seq, id: seq, cause: 0, at, member: 'etcd-1', term: 2, fact });
+const item = (seq: number, fact: FeedEvent, at = seq): FeedItem => ({ seq, id: seq, cause: 0, at, member: 'etcd-1', term: 2, fact });
 const seen = (feed: readonly FeedItem[], rest: Partial<Seen> = {}): Seen => ({
   generation: 1,
   feed,

@@ -3,7 +3,7 @@
  * while time runs.
  */
 
-import type { FeedFact, FeedItem } from '#protocol/feed.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { Frame, MessageView } from '#protocol/frame.ts';
 
 /** Wall time for which a sentence stays while time runs, ms. */
@@ -12,7 +12,7 @@ const READ_MILLIS = 1_600;
 const SHOWN_MILLIS = 800;
 
 /** How much each matters beside the others of the same moment; what is not named is in between. */
-const WEIGHT: Partial<Readonly<Record<FeedFact['type'], number>>> = {
+const WEIGHT: Partial<Readonly<Record<FeedEvent['type'], number>>> = {
   command: 0,
   'timer-set': 0,
   'ticks-lost': 1,

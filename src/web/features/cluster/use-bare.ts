@@ -3,12 +3,12 @@
  * needs none now.
  */
 
-import { useView } from '#web/shared/hooks/playground-context.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, useMedia } from '#web/shared/hooks/use-media.ts';
 
-export function useBare(): boolean {
+export function useIsToolbarHidden(): boolean {
   const isNarrow = useMedia(NARROW);
-  return useView(
+  return useAppState(
     ({ mode, lesson, takeover }) =>
       mode === 'room' || (isNarrow && lesson !== undefined && (lesson.phase !== 'doing' || takeover !== undefined)),
   );

@@ -3,9 +3,9 @@
 import { useRef, useState, type PointerEvent } from 'react';
 import { linkLine, partitionLine } from '#web/store/command-lines.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
-import type { StageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
 import { readStroke, type StrokeMeaning } from '#web/features/cluster/drawing/stroke.ts';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import { pointOn } from '#web/shared/hooks/pointer-place.ts';
 
 /** Points of a stroke at most; finer ones are not needed. */
@@ -29,9 +29,9 @@ export interface StrokeHandlers {
  * The stroke that is being drawn, and what draws it. A finger draws only while sides are chosen: else it scrolls the
  * page.
  */
-export function useStroke(scene: StageScene): readonly [Stroke | undefined, StrokeHandlers] {
+export function useStroke(scene: ClusterViewScene): readonly [Stroke | undefined, StrokeHandlers] {
   const { say, letGo } = useActions();
-  const choosing = useView((state) => state.choosing !== undefined);
+  const choosing = useAppState((state) => state.choosing !== undefined);
   const points = useRef<Point[] | undefined>(undefined);
   const [stroke, setStroke] = useState<Stroke>();
   const end = (): void => {

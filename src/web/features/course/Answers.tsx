@@ -3,11 +3,11 @@
 import type { JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
-import { useActions, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** What was clicked, and what was true. */
 function Clicked({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const words = useWords().lesson;
+  const words = useMessages().lesson;
   const { chosen, right, click } = lesson;
   if (chosen === undefined || click === undefined) return undefined;
   const name = (what: string): string => (click === 'entry' ? words.entry(what) : what);
@@ -20,7 +20,7 @@ function Clicked({ lesson }: { readonly lesson: LessonView }): JSX.Element | und
 }
 
 export function Answers({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const words = useWords().lesson;
+  const words = useMessages().lesson;
   const { answerLesson } = useActions();
   const { answers, chosen, phase } = lesson;
   if (answers.length === 0) return <Clicked lesson={lesson} />;

@@ -2,20 +2,20 @@
 
 import { useRef, type JSX } from 'react';
 import { progressToFile } from '#web/store/saved/progress-file.ts';
-import type { LessonHead } from '#protocol/lesson.ts';
+import type { LessonSummary } from '#protocol/lesson.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { numberOf } from '#web/features/course/Invitation.tsx';
 import { sayIn, Sentence } from '#web/features/course/Sentence.tsx';
 import { useHeads } from '#web/features/course/use-heads.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 import { saveFile } from '#web/shared/save-file.ts';
 import '#web/features/course/lesson.css';
 
-function Lesson({ head }: { readonly head: LessonHead }): JSX.Element {
-  const words = useWords().lesson;
-  const progress = useView((state) => state.course.lessons[head.name]);
-  const opening = useView((state) => state.lessonOpening);
+function Lesson({ head }: { readonly head: LessonSummary }): JSX.Element {
+  const words = useMessages().lesson;
+  const progress = useAppState((state) => state.course.lessons[head.name]);
+  const opening = useAppState((state) => state.lessonOpening);
   const { openLesson } = useActions();
   const isBegun = progress !== undefined && progress.beat > 0;
   return (
@@ -34,9 +34,9 @@ function Lesson({ head }: { readonly head: LessonHead }): JSX.Element {
 
 /** Progress as a file: out, and in again. */
 function Progress(): JSX.Element {
-  const words = useWords();
-  const course = useView((state) => state.course);
-  const unopened = useView((state) => state.unopened);
+  const words = useMessages();
+  const course = useAppState((state) => state.course);
+  const unopened = useAppState((state) => state.unopened);
   const input = useRef<HTMLInputElement>(null);
   return (
     <section className="course-progress">
@@ -54,12 +54,12 @@ function Progress(): JSX.Element {
 }
 
 export function CourseDialog(): JSX.Element {
-  const words = useWords().lesson;
-  const language = useView((state) => state.language);
+  const words = useMessages().lesson;
+  const language = useAppState((state) => state.language);
   const { showSheets } = useActions();
   const heads = useHeads();
-  const loadFailed = useView((state) => state.loadFailed);
-  const chapterOf = ({ chapter }: LessonHead): string => (chapter === undefined ? '' : sayIn(chapter, language)[1]);
+  const loadFailed = useAppState((state) => state.loadFailed);
+  const chapterOf = ({ chapter }: LessonSummary): string => (chapter === undefined ? '' : sayIn(chapter, language)[1]);
   const chapters = [...new Set(heads?.map(chapterOf))];
   return (
     <Dialog title={words.course} isTall>

@@ -1,19 +1,19 @@
 /** Defects and surprises of etcd, each as a short run to open, or to hand on as a link. */
 
 import { useState, type JSX } from 'react';
-import type { LessonHead } from '#protocol/lesson.ts';
+import type { LessonSummary } from '#protocol/lesson.ts';
 import { DEFECT_IDS } from '#protocol/defects.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useHeads } from '#web/features/course/use-heads.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/lesson.css';
 import '#web/shared/styles/share.css';
 
-function Defect({ head, onSaid }: { readonly head: LessonHead; readonly onSaid: (text: string) => void }): JSX.Element {
-  const words = useWords();
+function Defect({ head, onSaid }: { readonly head: LessonSummary; readonly onSaid: (text: string) => void }): JSX.Element {
+  const words = useMessages();
   const { copy, lessonLink, openLesson } = useActions();
-  const opening = useView((state) => state.lessonOpening !== undefined);
+  const opening = useAppState((state) => state.lessonOpening !== undefined);
   const number = head.name.replace('issue-', '');
   const copyLink = async (): Promise<void> => {
     if (await copy(lessonLink(head.name, 0))) onSaid(words.share.copied);
@@ -39,7 +39,7 @@ function Defect({ head, onSaid }: { readonly head: LessonHead; readonly onSaid: 
 }
 
 export function DefectsDialog(): JSX.Element {
-  const words = useWords().lesson;
+  const words = useMessages().lesson;
   const heads = useHeads(DEFECT_IDS);
   const [said, setSaid] = useState('');
   return (

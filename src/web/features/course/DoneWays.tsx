@@ -2,11 +2,11 @@
 
 import type { JSX } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
-import { useActions, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 export function Loss({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const { lesson: words, names } = useWords();
+  const { lesson: words, names } = useMessages();
   const { openLesson } = useActions();
   const { lost, name, beat, phase } = lesson;
   if (lost.length === 0 || phase === 'standing') return undefined;
@@ -40,7 +40,7 @@ function Way({ title, lines }: { readonly title: string; readonly lines: readonl
 }
 
 export function DoneWays({ ways }: Pick<LessonView, 'ways'>): JSX.Element | undefined {
-  const words = useWords().lesson;
+  const words = useMessages().lesson;
   if (ways === undefined) return undefined;
   const { own, known } = ways;
   return (

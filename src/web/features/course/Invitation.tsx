@@ -2,16 +2,16 @@
 
 import type { JSX } from 'react';
 import type { PlaygroundState } from '#web/store/state.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Nobody has done anything yet, or begun a lesson. */
 export const isInvited = ({ course, lesson, mode, preferences }: PlaygroundState): boolean =>
   mode === 'page' && lesson === undefined && !course.declined && Object.keys(course.lessons).length === 0 && preferences.seen.length === 0;
 
 export function Invitation(): JSX.Element {
-  const words = useWords().lesson;
+  const words = useMessages().lesson;
   const { declineCourse, openLesson } = useActions();
-  const opening = useView((state) => state.lessonOpening !== undefined);
+  const opening = useAppState((state) => state.lessonOpening !== undefined);
   return (
     <p className="told hint">
       <span>{opening ? words.opening : words.invitation}</span>
@@ -27,10 +27,10 @@ export function Invitation(): JSX.Element {
 
 /** Back to where a lesson was left. */
 export function LessonButton(): JSX.Element | undefined {
-  const words = useWords().lesson;
+  const words = useMessages().lesson;
   const { openLesson } = useActions();
-  const last = useView((state) => (state.lesson === undefined ? state.course.last : undefined));
-  const opening = useView((state) => state.lessonOpening !== undefined);
+  const last = useAppState((state) => (state.lesson === undefined ? state.course.last : undefined));
+  const opening = useAppState((state) => state.lessonOpening !== undefined);
   if (last === undefined) return undefined;
   return (
     <button type="button" className="button" disabled={opening} onClick={() => openLesson(last)}>

@@ -5,7 +5,7 @@ import type { AskedOutcome } from '#protocol/why/decided.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { DecidedQuestion } from '#protocol/lesson.ts';
 import { AskDecided, DecidedPanel } from '#web/features/analysis/explain/Decided.tsx';
-import { useView } from '#web/shared/hooks/playground-context.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 interface Outcome {
   readonly asked: AskedOutcome;
@@ -24,8 +24,8 @@ function outcomeOf({ members, safety, now }: Frame, about: DecidedQuestion): Out
 }
 
 export function LessonDecided({ about }: { readonly about: DecidedQuestion }): JSX.Element {
-  const frame = useView((state) => state.frame);
-  const isAsked = useView((state) => state.decided !== undefined);
+  const frame = useAppState((state) => state.frame);
+  const isAsked = useAppState((state) => state.decided !== undefined);
   const outcome = frame && outcomeOf(frame, about);
   return (
     <>

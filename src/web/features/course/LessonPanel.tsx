@@ -15,7 +15,7 @@ import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
 import { sayIn, Sentence } from '#web/features/course/Sentence.tsx';
 import { useNextLesson } from '#web/features/course/use-heads.ts';
 import { LessonDecided } from '#web/features/course/LessonDecided.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/course/lesson.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
@@ -23,7 +23,7 @@ const Turn = lazy(async () => ({ default: (await import('#web/features/takeover/
 
 /** The member that the lesson hands over, if it does. */
 function Taken(): JSX.Element | undefined {
-  const takeover = useView((state) => state.takeover);
+  const takeover = useAppState((state) => state.takeover);
   return (
     takeover && (
       <LazyPart>
@@ -34,7 +34,7 @@ function Taken(): JSX.Element | undefined {
 }
 
 /** One bar for each beat. */
-function Beats({ beat, beats }: Pick<LessonView, 'beat' | 'beats'>): JSX.Element {
+function LessonSteps({ beat, beats }: Pick<LessonView, 'beat' | 'beats'>): JSX.Element {
   return (
     <div className="lesson-beats" aria-hidden>
       {Array.from({ length: beats }, (_, i) => (
@@ -46,9 +46,9 @@ function Beats({ beat, beats }: Pick<LessonView, 'beat' | 'beats'>): JSX.Element
 
 /** What is to be done now, in a few words. */
 function Cue({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const words = useWords().lesson;
+  const words = useMessages().lesson;
   const { phase, type, click } = lesson;
-  const isTaken = useView((state) => state.takeover !== undefined);
+  const isTaken = useAppState((state) => state.takeover !== undefined);
   // What is to be done then, the member is asked.
   if (isTaken && phase === 'doing') return undefined;
   const text =
@@ -67,7 +67,7 @@ function Cue({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefin
 }
 
 function Help({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const words = useWords().lesson;
+  const words = useMessages().lesson;
   const { showWay } = useActions();
   const [open, setOpen] = useState(false);
   return (
@@ -93,7 +93,7 @@ function Help({ lesson }: { readonly lesson: LessonView }): JSX.Element {
 
 /** Where it can be read: an address is one that can be followed. */
 function Source({ text }: { readonly text: LessonText }): JSX.Element {
-  const { issue } = useWords().lesson.defects;
+  const { issue } = useMessages().lesson.defects;
   const [, number] = /^https:\/\/github\.com\/etcd-io\/etcd\/issues\/(\d+)$/.exec(text['en'] ?? '') ?? [];
   if (number === undefined) return <Sentence text={text} />;
   return (
@@ -105,8 +105,8 @@ function Source({ text }: { readonly text: LessonText }): JSX.Element {
 
 /** Why it went so. */
 function Because({ lesson }: { readonly lesson: LessonView }): JSX.Element | undefined {
-  const words = useWords().lesson;
-  const ask = useWords().controls.commands.possible;
+  const words = useMessages().lesson;
+  const ask = useMessages().controls.commands.possible;
   const { seek, drawText } = useActions();
   const { because, moment, source, idea, draw, decided } = lesson;
   return (
@@ -145,7 +145,7 @@ function Because({ lesson }: { readonly lesson: LessonView }): JSX.Element | und
 
 /** What the clients of this beat were told. */
 function Answered({ heard }: Pick<LessonView, 'heard'>): JSX.Element | undefined {
-  const words = useWords().lesson;
+  const words = useMessages().lesson;
   if (heard.length === 0) return undefined;
   return (
     <dl className="lesson-heard" aria-label={words.heard}>
@@ -166,11 +166,11 @@ function Answered({ heard }: Pick<LessonView, 'heard'>): JSX.Element | undefined
 
 /** The way on, and out. */
 function Ways({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const words = useWords().lesson;
-  const { leaveLesson, nextBeat, revealAnswer, show } = useActions();
-  const waits = useView((state) => state.mode === 'room' && state.lesson?.phase === 'asking');
-  const opening = useView((state) => state.lessonOpening !== undefined);
-  const language = useView((state) => state.language);
+  const words = useMessages().lesson;
+  const { leaveLesson, nextStep, revealAnswer, show } = useActions();
+  const waits = useAppState((state) => state.mode === 'room' && state.lesson?.phase === 'asking');
+  const opening = useAppState((state) => state.lessonOpening !== undefined);
+  const language = useAppState((state) => state.language);
   const { beat, beats, phase, name } = lesson;
   const isLast = beat + 1 === beats;
   const list = name === '' || isOfCourse(name) ? 'course' : isDefect(name) ? 'defects' : 'scenarios';
@@ -191,7 +191,7 @@ function Ways({ lesson }: { readonly lesson: LessonView }): JSX.Element {
           <span>{words.reveal}</span> <kbd aria-hidden>↵</kbd>
         </button>
       ) : (
-        <button type="button" className="button button-strong lesson-next" disabled={phase !== 'standing' || opening} onClick={nextBeat}>
+        <button type="button" className="button button-strong lesson-next" disabled={phase !== 'standing' || opening} onClick={nextStep}>
           <span>{opening ? words.opening : on}</span> <kbd aria-hidden>↵</kbd>
         </button>
       )}
@@ -200,9 +200,9 @@ function Ways({ lesson }: { readonly lesson: LessonView }): JSX.Element {
 }
 
 export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const words = useWords().lesson;
-  const opening = useView((state) => state.lessonOpening !== undefined);
-  const inRoom = useView((state) => state.mode === 'room');
+  const words = useMessages().lesson;
+  const opening = useAppState((state) => state.lessonOpening !== undefined);
+  const isPresenting = useAppState((state) => state.mode === 'room');
   const body = useRef<HTMLDivElement>(null);
   const { beat, beats, type, phase, chapter, title, text } = lesson;
   useEffect(() => {
@@ -225,12 +225,12 @@ export function LessonPanel({ lesson }: { readonly lesson: LessonView }): JSX.El
         </p>
         <span>{words.place(beat + 1, beats)}</span>
       </header>
-      <Beats beat={beat} beats={beats} />
+      <LessonSteps beat={beat} beats={beats} />
       <div className="lesson-body" ref={body} aria-live="polite" aria-busy={opening}>
         <h2>
           <Sentence text={text} />
         </h2>
-        {inRoom && lesson.answers.length > 0 ? <Poll lesson={lesson} /> : <Answers lesson={lesson} />}
+        {isPresenting && lesson.answers.length > 0 ? <Poll lesson={lesson} /> : <Answers lesson={lesson} />}
         <Taken />
         <Cue lesson={lesson} />
         {phase === 'doing' && <Help key={beat} lesson={lesson} />}

@@ -6,7 +6,7 @@
 import type { CSSProperties, JSX, KeyboardEvent } from 'react';
 import type { LessonView } from '#protocol/lesson.ts';
 import { Sentence } from '#web/features/course/Sentence.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const HANDS_MAX = 999;
 
@@ -20,9 +20,9 @@ function goOn(event: KeyboardEvent<HTMLInputElement>): void {
 }
 
 export function Poll({ lesson }: { readonly lesson: LessonView }): JSX.Element {
-  const words = useWords().lesson;
+  const words = useMessages().lesson;
   const { countHands } = useActions();
-  const hands = useView((state) => state.hands);
+  const hands = useAppState((state) => state.hands);
   const { answers, phase } = lesson;
   const all = hands.reduce((sum, count) => sum + count, 0);
   return (

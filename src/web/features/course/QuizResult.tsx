@@ -8,13 +8,13 @@ import type { LessonView, QuizQuestion } from '#protocol/lesson.ts';
 import { numberOf } from '#web/features/course/Invitation.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
 import { useHeads } from '#web/features/course/use-heads.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function QuizResult({ asked }: Pick<LessonView, 'asked'>): JSX.Element {
-  const words = useWords().lesson;
+  const words = useMessages().lesson;
   const { openLesson } = useActions();
-  const answers = useView((state) => state.firstAnswers);
-  const opening = useView((state) => state.lessonOpening !== undefined);
+  const answers = useAppState((state) => state.firstAnswers);
+  const opening = useAppState((state) => state.lessonOpening !== undefined);
   const heads = useHeads([...new Set(asked.flatMap(({ again }) => again))]);
   const of = (right: boolean | undefined): readonly QuizQuestion[] => asked.filter(({ beat }) => answers[beat] === right);
   const answered = asked.length - of(undefined).length;

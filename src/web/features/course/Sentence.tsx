@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import type { Language } from '#web/store/saved/preferences.ts';
 import type { LessonText } from '#protocol/lesson.ts';
-import { useView } from '#web/shared/hooks/playground-context.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** The text for a reader, and the tag of its language. */
 export function sayIn(text: LessonText, language: Language): readonly [tag: string, said: string] {
@@ -17,7 +17,7 @@ const NAME = /(etcd-\d+)/u;
 export function Sentence({ text }: { readonly text: LessonText }): JSX.Element {
   const [tag, said] = sayIn(
     text,
-    useView((state) => state.language),
+    useAppState((state) => state.language),
   );
   return (
     <span lang={tag}>

@@ -4,20 +4,20 @@
  */
 
 import { useEffect, useState, type JSX } from 'react';
-import type { LessonSheet, SheetBeat } from '#protocol/lesson.ts';
+import type { LessonSheet, SheetStep } from '#protocol/lesson.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { numberOf } from '#web/features/course/Invitation.tsx';
 import { Sentence } from '#web/features/course/Sentence.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { QrPicture } from '#web/shared/components/QrCode.tsx';
 import '#web/features/course/sheet.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
-const minutesOf = (beats: readonly SheetBeat[]): number =>
+const minutesOf = (beats: readonly SheetStep[]): number =>
   Math.max(1, Math.round(beats.reduce((sum, { seconds }) => sum + seconds, 0) / 60));
 
-function Row({ beat }: { readonly beat: SheetBeat }): JSX.Element {
-  const words = useWords().lesson;
+function Row({ beat }: { readonly beat: SheetStep }): JSX.Element {
+  const words = useMessages().lesson;
   return (
     <li>
       <p>
@@ -58,7 +58,7 @@ function Row({ beat }: { readonly beat: SheetBeat }): JSX.Element {
 }
 
 function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
-  const words = useWords().lesson;
+  const words = useMessages().lesson;
   const { lessonLink } = useActions();
   const { name, title, belief, source, beats } = sheet;
   const link = lessonLink(name, 0);
@@ -94,9 +94,9 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
 }
 
 export function SheetDialog(): JSX.Element {
-  const words = useWords().lesson;
+  const words = useMessages().lesson;
   const { lessonSheet } = useActions();
-  const names = useView((state) => state.printed);
+  const names = useAppState((state) => state.printed);
   const [sheets, setSheets] = useState<readonly LessonSheet[]>([]);
   const [done, setDone] = useState(0);
   useEffect(() => {

@@ -1,13 +1,13 @@
 /** Titles of lessons, fetched while they are wanted. */
 
 import { useEffect, useState } from 'react';
-import type { LessonHead } from '#protocol/lesson.ts';
+import type { LessonSummary } from '#protocol/lesson.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 
 /** The lesson that follows one, once that is at its end. */
-export function useNextLesson(name: string, isWanted: boolean): LessonHead | undefined {
+export function useNextLesson(name: string, isWanted: boolean): LessonSummary | undefined {
   const { lessonAfter } = useActions();
-  const [found, setFound] = useState<{ readonly after: string; readonly head: LessonHead | undefined }>();
+  const [found, setFound] = useState<{ readonly after: string; readonly head: LessonSummary | undefined }>();
   useEffect(() => {
     let here = true;
     if (isWanted && name !== '')
@@ -22,9 +22,9 @@ export function useNextLesson(name: string, isWanted: boolean): LessonHead | und
 }
 
 /** All lessons of the course, or those that are named; undefined until they are there. */
-export function useHeads(names?: readonly string[]): readonly LessonHead[] | undefined {
+export function useHeads(names?: readonly string[]): readonly LessonSummary[] | undefined {
   const { lessonHeads } = useActions();
-  const [heads, setHeads] = useState<readonly LessonHead[]>();
+  const [heads, setHeads] = useState<readonly LessonSummary[]>();
   const wanted = names?.join();
   useEffect(() => {
     let here = true;

@@ -4,12 +4,12 @@ import { useState, type JSX, type SubmitEvent } from 'react';
 import { utf8 } from '#base/bytes.ts';
 import { shellWord } from '#protocol/data/byte-text.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
-import { useDataWords, useLines } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages, useLines } from '#web/features/data/parts/use-data.ts';
 
 const isVoter = ({ submitter }: globalThis.SubmitEvent): boolean => submitter instanceof HTMLButtonElement && submitter.value === 'voter';
 
 export function AddMember({ voters }: { readonly voters: number }): JSX.Element {
-  const { members: words } = useDataWords();
+  const { members: words } = useDataMessages();
   const { etcdctl, run } = useLines('members');
   const [name, setName] = useState('');
   const [url, setUrl] = useState('http://');

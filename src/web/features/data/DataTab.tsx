@@ -2,12 +2,12 @@
 
 import { lazy, type JSX } from 'react';
 import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
-import { useWords } from '#web/shared/hooks/playground-context.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const DataViews = lazy(async () => ({ default: (await import('#web/features/data/DataViews.tsx')).DataViews }));
 
 export function DataTab(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   return (
     <>
       <h2 className="visually-hidden">{words.panels.data}</h2>

@@ -10,11 +10,11 @@ import { RevisionsView } from '#web/features/data/views/RevisionsView.tsx';
 import { StorageView } from '#web/features/data/views/StorageView.tsx';
 import { TxnView } from '#web/features/data/views/TxnView.tsx';
 import { UsersView } from '#web/features/data/views/UsersView.tsx';
-import { useData, useDataMember, useDataWords, useFlags } from '#web/features/data/parts/use-data.ts';
+import { useData, useDataMember, useDataMessages, useFlags } from '#web/features/data/parts/use-data.ts';
 import { V2View } from '#web/features/data/views/V2View.tsx';
 import { WatcherCounts } from '#web/features/data/WatcherCounts.tsx';
 import { WatchersView } from '#web/features/data/views/WatchersView.tsx';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/data/data.css';
 
 /** What most runs never use stays out of sight until it is asked for, or used. */
@@ -61,8 +61,8 @@ function Body({ view }: { readonly view: DataView }): JSX.Element {
 }
 
 export function DataViews(): JSX.Element {
-  const words = useDataWords();
-  const wanted = useView((state) => state.data.view);
+  const words = useDataMessages();
+  const wanted = useAppState((state) => state.data.view);
   const { showData } = useActions();
   const used = useUsed();
   const [all, setAll] = useState(false);

@@ -6,10 +6,10 @@ import type { StoredKey } from '#protocol/data/data.ts';
 import { deleteLine, watchLine } from '#protocol/data/key-commands.ts';
 import { KeyHistory } from '#web/features/data/KeyHistory.tsx';
 import { PutForm } from '#web/features/data/parts/PutForm.tsx';
-import { useDataWords, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
 import { useValue } from '#web/features/data/parts/use-keys.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
-import { Facts } from '#web/shared/components/Facts.tsx';
+import { DescriptionList } from '#web/shared/components/Facts.tsx';
 
 type Format = 'text' | 'json' | 'hex';
 
@@ -27,7 +27,7 @@ interface KeyDetailProps {
 }
 
 export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes, shell } = useFlags();
   const { openInTerminal } = useActions();
   const { etcdctl, run } = useLines('keys');
@@ -145,7 +145,7 @@ export function KeyDetail({ stored, revision, isGone, onClose }: KeyDetailProps)
             {shown(whole.value, format)}
           </pre>
           {whole.value.length < whole.size && <p className="quiet">{words.keys.cut}</p>}
-          <Facts facts={facts} tight />
+          <DescriptionList facts={facts} tight />
         </>
       )}
     </section>

@@ -5,7 +5,7 @@ import { showBytes } from '#protocol/data/byte-text.ts';
 import { putLine } from '#protocol/data/key-commands.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
-import { useData, useDataMember, useDataWords, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import { useData, useDataMember, useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
 
 const NO_END = new Uint8Array(0);
@@ -13,7 +13,7 @@ const PAGE = 30;
 
 /** @param modRevision of the key: its history is read again only when this changes */
 export function KeyHistory({ of: key, modRevision }: { readonly of: Bytes; readonly modRevision: number }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes } = useFlags();
   const member = useDataMember();
   const { etcdctl, run } = useLines('keys');

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState, type CSSProperties, type JSX, type Keyboar
 import { showLine, textOf } from '#protocol/data/byte-text.ts';
 import type { StoredKey } from '#protocol/data/data.ts';
 import type { KeyRow } from '#protocol/data/key-tree.ts';
-import { useDataWords, useFlags } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages, useFlags } from '#web/features/data/parts/use-data.ts';
 import { useValue } from '#web/features/data/parts/use-keys.ts';
 import { placeBelow } from '#web/shared/hooks/pointer-place.ts';
 import { isMenuKey, useMenu } from '#web/shared/menu/use-menu.ts';
@@ -52,7 +52,7 @@ export function ValuePreview({ stored, revision }: { readonly stored: StoredKey;
 }
 
 function Row({ row, place, stored, revision, active, selected, style, onClick }: RowProps): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes } = useFlags();
   const key = writes ? menuKey(row, stored) : undefined;
   const { openByKey: _byTree, ...menu } = useMenu({ type: 'key', key: key ?? '' });
@@ -95,7 +95,7 @@ function Row({ row, place, stored, revision, active, selected, style, onClick }:
 }
 
 export function KeyList({ isShort, rows, keys, revision, selected, onSelect, onToggle }: KeyListProps): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes } = useFlags();
   const { openMenu } = useActions();
   const scroller = useRef<HTMLDivElement>(null);

@@ -6,19 +6,19 @@ import { showBytes } from '#protocol/data/byte-text.ts';
 import { prefixEnd } from '#protocol/data/data.ts';
 import type { KeyPage } from '#protocol/data/key-pages.ts';
 import { foldersOf, isOpenEnd } from '#protocol/data/key-range.ts';
-import type { DataWords } from '#web/i18n/en/cluster/data.ts';
+import type { DataMessages } from '#web/i18n/en/cluster/data.ts';
 import { Pager } from '#web/features/data/parts/Pager.tsx';
 import { rangeText } from '#web/features/data/parts/range-text.ts';
-import { useDataWords } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 import type { KeyPages, Scanner } from '#web/features/data/parts/use-keys.ts';
 
 const SKIPS_MAX = 3;
 
-export const countText = ({ count, countedAt }: KeyPage, { cursors }: KeyPages, { keys }: DataWords): string =>
+export const countText = ({ count, countedAt }: KeyPage, { cursors }: KeyPages, { keys }: DataMessages): string =>
   cursors.current === undefined ? keys.count(count, countedAt) : keys.countFromHere(count, countedAt);
 
 export function KeyPager({ pages }: { readonly pages: KeyPages }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { page, range, cursors, recount } = pages;
   const last = page?.keys.at(-1)?.key;
   // The folders that continue on the next page and end before the range does.
@@ -53,7 +53,7 @@ export function KeyPager({ pages }: { readonly pages: KeyPages }): JSX.Element {
 
 /** Explains why a restricted user sees only some keys, or none. */
 export function Permissions({ page }: { readonly page: KeyPage | undefined }): JSX.Element | null {
-  const words = useDataWords();
+  const words = useDataMessages();
   if (page?.readable === undefined)
     return page?.error?.includes('permission denied') === true ? <p className="data-note">{words.keys.enterPrefix}</p> : null;
   const ranges = new Set(page.readable.map(({ key, rangeEnd }) => rangeText(key, rangeEnd, words)));
@@ -61,7 +61,7 @@ export function Permissions({ page }: { readonly page: KeyPage | undefined }): J
 }
 
 export function ScanControls({ scanner, text }: { readonly scanner: Scanner; readonly text: string }): JSX.Element {
-  const { keys } = useDataWords();
+  const { keys } = useDataMessages();
   const { scan, isRunning, resume, pause } = scanner;
   const idle = scan === undefined ? keys.scan(text) : scan.next === undefined ? keys.scanAgain : keys.scanMore;
   return (

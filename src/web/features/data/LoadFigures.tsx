@@ -4,7 +4,7 @@ import type { JSX } from 'react';
 import type { TrafficAnswer, TrafficBucket } from '#protocol/data/data.ts';
 import { lineChart, stackChart } from '#web/features/data/drawing/series-chart.ts';
 import { LinesDrawing, StackDrawing } from '#web/features/data/drawing/SeriesDrawing.tsx';
-import { useDataWords } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
@@ -16,7 +16,7 @@ const msText = (micros: number): string => (micros >= 100_000 ? String(Math.roun
 
 /** Throughput, latency and what is in flight, as they go by. */
 export function LoadCharts({ traffic }: { readonly traffic: TrafficAnswer }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const [box, { width }] = useSize<HTMLDivElement>();
   const slots = SLOTS.find((fits) => traffic.buckets.length <= fits) ?? 120;
   const room = { slots, width: Math.max(160, width), height: CHART_PX };
@@ -81,7 +81,7 @@ export function LoadCharts({ traffic }: { readonly traffic: TrafficAnswer }): JS
 
 /** The whole load by kind of request. */
 export function LoadTotals({ traffic }: { readonly traffic: TrafficAnswer }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { total } = traffic;
   return (
     <>

@@ -2,8 +2,8 @@
 
 import type { JSX, SubmitEvent } from 'react';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
-import { useDataWords } from '#web/features/data/parts/use-data.ts';
-import { useView } from '#web/shared/hooks/playground-context.ts';
+import { useDataMessages } from '#web/features/data/parts/use-data.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const EVERYBODY = 'all';
@@ -37,8 +37,8 @@ interface LoadFormProps {
 
 /** Its id is `load-form`: the button that sends it stands elsewhere. */
 export function LoadForm({ settings, onChange, onSubmit }: LoadFormProps): JSX.Element {
-  const words = useDataWords();
-  const members = useView((state) => state.frame?.members) ?? [];
+  const words = useDataMessages();
+  const members = useAppState((state) => state.frame?.members) ?? [];
   return (
     <form className="data-form" id="load-form" onSubmit={onSubmit} aria-label={words.views.load}>
       <div className="choice" role="group" aria-label={words.load.preset}>

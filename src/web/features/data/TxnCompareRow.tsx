@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import { TXN_RELATIONS, TXN_TARGETS, type TxnCompare } from '#protocol/data/txn-text.ts';
 import { CheckField, ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
-import { useDataWords } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 
 interface TxnCompareRowProps {
   readonly compare: TxnCompare;
@@ -14,7 +14,7 @@ interface TxnCompareRowProps {
 
 /** What a comparison looks at, how, and with what. @param number from 1 on */
 export function TxnCompareRow({ compare, number, onChange, onRemove }: TxnCompareRowProps): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   return (
     <li className="txn-row">
       <ChoiceField

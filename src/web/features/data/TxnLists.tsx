@@ -5,7 +5,7 @@ import type { Txn, TxnOp, TxnResult } from '#protocol/data/txn-text.ts';
 import { ChoiceField } from '#web/shared/components/TextField.tsx';
 import { TxnCompareRow } from '#web/features/data/TxnCompareRow.tsx';
 import { asKind, EMPTY_OP, SimpleFields } from '#web/features/data/TxnOpFields.tsx';
-import { useDataWords } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 
 /** What etcd takes in one transaction by itself. */
 const OPS_MAX = 128;
@@ -23,7 +23,7 @@ interface OpRowProps {
 }
 
 function OpRow({ op, number, branch, depth, onChange, onRemove }: OpRowProps): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const kinds = depth < DEPTH_MAX ? (['put', 'get', 'del', 'txn'] as const) : (['put', 'get', 'del'] as const);
   return (
     <li className="txn-row">
@@ -66,7 +66,7 @@ interface BranchProps {
 }
 
 function Branch({ title, ops, taken, answer, depth, onChange }: BranchProps): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
     if (taken === true) section.current?.scrollIntoView({ block: 'nearest' });
@@ -132,7 +132,7 @@ interface TxnListsProps {
 
 /** If, then, else. */
 export function TxnLists({ txn, result, depth, onChange }: TxnListsProps): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   return (
     <>
       <section className="txn-branch" aria-label={words.txn.ifTitle}>

@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import type { SimpleOp, Txn, TxnOp } from '#protocol/data/txn-text.ts';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
-import { useDataWords } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 
 /** What a new row begins with. */
 export const EMPTY_OP: SimpleOp = { type: 'put', key: '', value: '', prefix: false };
@@ -18,7 +18,7 @@ export function asKind(op: TxnOp, type: TxnOp['type']): TxnOp {
 
 /** The key of an operation, and its value or whether it is a prefix. */
 export function SimpleFields({ op, onChange }: { readonly op: SimpleOp; readonly onChange: (op: SimpleOp) => void }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   return (
     <>
       <TextField

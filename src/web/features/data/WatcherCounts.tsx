@@ -1,13 +1,13 @@
 /** How many watchers each member has, where nothing more is told of them. */
 
 import type { JSX } from 'react';
-import { useData, useDataWords } from '#web/features/data/parts/use-data.ts';
-import { useView } from '#web/shared/hooks/playground-context.ts';
+import { useData, useDataMessages } from '#web/features/data/parts/use-data.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 export function WatcherCounts(): JSX.Element {
-  const { watchers: words } = useDataWords();
-  const members = useView(({ frame }) => frame?.members) ?? [];
+  const { watchers: words } = useDataMessages();
+  const members = useAppState(({ frame }) => frame?.members) ?? [];
   const counts = useData({ type: 'watchers' }, 'time')?.counts;
   const nameOf = (id: string): string => members.find((member) => member.id === id)?.name ?? id;
   return (

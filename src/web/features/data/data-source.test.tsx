@@ -1,7 +1,7 @@
 /** Behind the data views may stand a cluster that only etcd's own calls reach: what it cannot do is not offered. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
-import type { Conductor } from '#protocol/conductor.ts';
+import type { SimController } from '#protocol/conductor.ts';
 import { DATA_VIEWS, viewsOf } from '#protocol/data/data-view.ts';
 import type { ClusterAnswer, ClusterRow, DataFlags } from '#protocol/data/data.ts';
 import { createPlayground } from '#web/store/playground.ts';
@@ -14,7 +14,7 @@ const REAL_CLUSTER: DataFlags = { faults: false, internals: false, writes: true,
 
 function render(flags: DataFlags, element: React.JSX.Element): string {
   const playground = createPlayground({
-    conductor: {} as Conductor, // nothing is asked of it while the page is only written down
+    controller: {} as SimController, // nothing is asked of it while the page is only written down
     storage: undefined,
     languages: ['en'],
     prefersDark: false,

@@ -21,7 +21,7 @@ import { LogDrawing, type EntryPlace } from '#web/features/log/drawing/LogDrawin
 import { LOG, logRange, logScene, logWindow, logX, type LogScene } from '#web/features/log/drawing/log-scene.ts';
 import { placeBelow } from '#web/shared/hooks/pointer-place.ts';
 import { isMenuKey } from '#web/shared/menu/use-menu.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSlowed } from '#web/features/log/use-slowed.ts';
 import { useOlderCells } from '#web/features/log/use-older-cells.ts';
 import { Explained } from '#web/shared/glossary/Explained.tsx';
@@ -85,17 +85,17 @@ interface MatrixProps {
 }
 
 const Matrix = memo(function Matrix({ members, leader }: MatrixProps): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { select, explain, openMenu, point } = useActions();
   const [seen, setSeen] = useState<Seen>({ left: 0, width: 0 });
   const whole = useMemo(() => logRange(members, seen.width), [members, seen.width]);
   const range = useMemo(() => logWindow(whole, seen.left, seen.width + STEP, 1), [whole, seen]);
   const older = useOlderCells(members, range);
   const scene = useMemo(() => logScene(members, leader, range, older, seen.width), [members, leader, range, older, seen.width]);
-  const looking = useView((state) => state.frame?.looking ?? false);
+  const looking = useAppState((state) => state.frame?.looking ?? false);
   const [fallen, forget] = useFallen(scene, looking);
-  const chosen = useView((state) => (state.selected?.type === 'entry' ? state.selected : undefined));
-  const lit = useView((state) => state.related.entries);
+  const chosen = useAppState((state) => (state.selected?.type === 'entry' ? state.selected : undefined));
+  const lit = useAppState((state) => state.related.entries);
   const scroller = useRef<HTMLDivElement>(null);
   const following = useRef(true);
   /** The width that was last seen: a scroll while it is another one comes of that, not of a hand. */
@@ -215,11 +215,11 @@ const PartDrawing = memo(function PartDrawing({
 });
 
 export function LogCard(): JSX.Element {
-  const words = useWords();
-  const members = useSlowed(useLater(useView((state) => state.frame?.members) ?? NO_MEMBERS));
-  const leader = useView((state) => (state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined));
+  const words = useMessages();
+  const members = useSlowed(useLater(useAppState((state) => state.frame?.members) ?? NO_MEMBERS));
+  const leader = useAppState((state) => (state.frame?.headline.type === 'leader' ? state.frame.headline.leader : undefined));
   const { first, last } = logRange(members);
-  const height = useView((state) => state.preferences.sizes.log);
+  const height = useAppState((state) => state.preferences.sizes.log);
   return (
     <section className="card log-card" aria-label={words.log.title} style={height > 0 ? { height, maxHeight: 'none' } : {}}>
       <header className="one-row">

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import type { LogRange } from '#web/features/log/drawing/log-scene.ts';
 import { newestQuestion } from '#web/shared/hooks/newest-question.ts';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Wall time between two questions, ms. */
 const ASK_MILLIS = 120;
@@ -32,8 +32,8 @@ interface Question {
 
 export function useOlderCells(members: readonly MemberView[], seen: LogRange): CellsByMember {
   const { logWindow } = useActions();
-  const looking = useView((state) => (state.frame?.looking === true ? state.frame.now : -1));
-  const generation = useView((state) => state.frame?.run.generation);
+  const looking = useAppState((state) => (state.frame?.looking === true ? state.frame.now : -1));
+  const generation = useAppState((state) => state.frame?.run.generation);
   const [known, setKnown] = useState<{
     readonly epoch: string;
     readonly from: number;

@@ -2,13 +2,13 @@
 
 import type { JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
-import type { StageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
 import type { MemberShape } from '#web/features/cluster/drawing/stage-shape.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { memberStatus } from '#web/features/member/member-status.ts';
-import { Facts } from '#web/shared/components/Facts.tsx';
+import { DescriptionList } from '#web/shared/components/Facts.tsx';
 
 const CARD = { width: 256, height: 226, gap: 30 } as const;
 
@@ -18,7 +18,7 @@ const VERBS = ['restart', 'kill', 'thaw', 'freeze', 'isolate', 'timeout'] as con
 /** Room of the tools at the top of the stage, px. */
 const TOOLS_HEIGHT = 50;
 
-function placeOf(shape: MemberShape, scene: StageScene): { readonly left: number; readonly top: number } {
+function placeOf(shape: MemberShape, scene: ClusterViewScene): { readonly left: number; readonly top: number } {
   const { place, radius } = shape;
   const right = place.x + radius + CARD.gap;
   const left = right + CARD.width + 8 <= scene.ring.width ? right : place.x - radius - CARD.gap - CARD.width;
@@ -36,9 +36,9 @@ interface MemberActionsProps {
 
 /** Buttons for everything that can be done to a member. */
 export function MemberActions({ member, onDone }: MemberActionsProps): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { toMember } = useActions();
-  const alone = useView((state) => state.frame?.members.length === 1);
+  const alone = useAppState((state) => state.frame?.members.length === 1);
   return (
     <div className="member-actions">
       {VERBS.filter((verb) => MEMBER_VERBS[verb].can(member, alone)).map((verb) => (
@@ -59,13 +59,13 @@ export function MemberActions({ member, onDone }: MemberActionsProps): JSX.Eleme
   );
 }
 
-export function MemberCard({ shape, scene }: { readonly shape: MemberShape; readonly scene: StageScene }): JSX.Element {
-  const words = useWords();
+export function MemberCard({ shape, scene }: { readonly shape: MemberShape; readonly scene: ClusterViewScene }): JSX.Element {
+  const words = useMessages();
   const { select, prefer, openMenu, takeOver } = useActions();
   const { member } = shape;
-  const alone = useView((state) => state.frame?.members.length === 1);
+  const alone = useAppState((state) => state.frame?.members.length === 1);
   // Where it lies over the ring, it goes when something was done: what comes of that is to be seen.
-  const covers = useView((state) => state.mode !== 'page') || scene.ring.compact;
+  const covers = useAppState((state) => state.mode !== 'page') || scene.ring.compact;
   const facts: readonly (readonly [string, string])[] = [
     [words.member.term, String(member.term)],
     [words.member.commit, String(member.commit)],
@@ -92,7 +92,7 @@ export function MemberCard({ shape, scene }: { readonly shape: MemberShape; read
           ×
         </button>
       </header>
-      <Facts facts={facts} tight />
+      <DescriptionList facts={facts} tight />
       <MemberActions member={member} {...(covers ? { onDone: () => select(undefined) } : {})} />
       <div className="member-links">
         <button

@@ -2,14 +2,14 @@
 
 import { useState, type JSX, type ReactNode } from 'react';
 import type { LogLevelName, MemberInspection } from '#protocol/why/member-inspection.ts';
-import { instantText } from '#web/i18n/measure.ts';
+import { formatTime } from '#web/i18n/measure.ts';
 import { bytesText } from '#web/i18n/en/cluster/inspect.ts';
-import { useActions, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useAnswer } from '#web/shared/hooks/use-answer.ts';
-import { useInspectWords } from '#web/shared/text/inspect-words.ts';
+import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
 import '#web/features/member/inspector.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
-import { Facts } from '#web/shared/components/Facts.tsx';
+import { DescriptionList } from '#web/shared/components/Facts.tsx';
 
 function Section({ title, children }: { readonly title: string; readonly children: () => ReactNode }): JSX.Element {
   const [open, setOpen] = useState(false);
@@ -32,13 +32,13 @@ function useInspection(name: string): MemberInspection | undefined {
 }
 
 function State({ name }: { readonly name: string }): JSX.Element {
-  const words = useInspectWords().member;
-  const { names } = useWords();
+  const words = useInspectMessages().member;
+  const { names } = useMessages();
   const found = useInspection(name);
   if (found === undefined) return <p className="empty">{words.notRunning}</p>;
   const entries = found.saves.reduce((sum, save) => sum + save.entries, 0);
   return (
-    <Facts
+    <DescriptionList
       facts={[
         [words.hard, words.hardText(found.term, found.vote, found.commit)],
         [words.stable, String(found.stable)],
@@ -56,14 +56,14 @@ function State({ name }: { readonly name: string }): JSX.Element {
 }
 
 function Disk({ name }: { readonly name: string }): JSX.Element {
-  const words = useInspectWords().member;
-  const { names } = useWords();
+  const words = useInspectMessages().member;
+  const { names } = useMessages();
   const found = useInspection(name);
   if (found === undefined) return <p className="empty">{words.notRunning}</p>;
   const { disk } = found;
   return (
     <>
-      <Facts
+      <DescriptionList
         facts={[
           [words.wal, words.walText(disk.segments, disk.walBytes)],
           [words.stable, String(found.stable)],
@@ -94,7 +94,7 @@ function Disk({ name }: { readonly name: string }): JSX.Element {
 const LEVELS: readonly LogLevelName[] = ['debug', 'info', 'warn', 'error', 'fatal'];
 
 function LogConsole({ name }: { readonly name: string }): JSX.Element {
-  const words = useInspectWords().member;
+  const words = useInspectMessages().member;
   const { explainer, select, seek } = useActions();
   const [level, setLevel] = useState<LogLevelName>('info');
   const [text, setText] = useState('');
@@ -137,7 +137,7 @@ function LogConsole({ name }: { readonly name: string }): JSX.Element {
                 seek(line.at);
               }}
             >
-              {instantText(line.at)}
+              {formatTime(line.at)}
             </button>{' '}
             <b>{words.levels[line.level]}</b> {line.logger !== '' && `${line.logger}: `}
             {line.text}
@@ -163,7 +163,7 @@ const FIRST_METRICS = [
 ];
 
 function Metrics({ name }: { readonly name: string }): JSX.Element {
-  const words = useInspectWords().member;
+  const words = useInspectMessages().member;
   const { explainer } = useActions();
   const text = useAnswer(`metrics/${name}`, () => explainer.memberMetrics(name));
   if (text === undefined || text === '') return <p className="empty">{words.notRunning}</p>;
@@ -174,7 +174,7 @@ function Metrics({ name }: { readonly name: string }): JSX.Element {
   });
   return (
     <>
-      <Facts facts={first} />
+      <DescriptionList facts={first} />
       <details className="inspector-section">
         <summary>{words.allMetrics}</summary>
         <pre className="metrics" tabIndex={0} role="region" aria-label={words.allMetrics}>
@@ -186,7 +186,7 @@ function Metrics({ name }: { readonly name: string }): JSX.Element {
 }
 
 export function MemberInspector({ name }: { readonly name: string }): JSX.Element {
-  const words = useInspectWords().member;
+  const words = useInspectMessages().member;
   return (
     <div className="member-inspector">
       <Section title={words.state}>{() => <State name={name} />}</Section>

@@ -3,22 +3,22 @@
 import type { JSX } from 'react';
 import { selectedMember } from '#protocol/selection.ts';
 import type { MemberView } from '#protocol/frame.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { MemberInspector } from '#web/features/member/MemberInspector.tsx';
 import { MemberActions } from '#web/features/member/MemberCard.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { memberStatus } from '#web/features/member/member-status.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
-import { Facts } from '#web/shared/components/Facts.tsx';
+import { DescriptionList } from '#web/shared/components/Facts.tsx';
 
-function Timer({ timer, words }: { readonly timer: NonNullable<MemberView['timer']>; readonly words: Catalogue }): JSX.Element {
+function Timer({ timer, words }: { readonly timer: NonNullable<MemberView['timer']>; readonly words: LocaleMessages }): JSX.Element {
   const now = useNow(true);
   return <>{words.member.timerText(timer.firesAt - now, timer.ticks)}</>;
 }
 
-function MemberFacts({ member, words }: { readonly member: MemberView; readonly words: Catalogue }): JSX.Element {
+function MemberFacts({ member, words }: { readonly member: MemberView; readonly words: LocaleMessages }): JSX.Element {
   const none = words.member.none;
   const hostUrl = useActions().hostUrlOf(member.number);
   const isServed = hostUrl !== undefined && member.clientUrl.startsWith('http://');
@@ -37,7 +37,7 @@ function MemberFacts({ member, words }: { readonly member: MemberView; readonly 
     [words.member.peer, member.peerUrl],
   ];
   return (
-    <Facts facts={facts}>
+    <DescriptionList facts={facts}>
       {member.timer !== undefined && (
         <div>
           <dt>{words.member.timer}</dt>
@@ -46,11 +46,11 @@ function MemberFacts({ member, words }: { readonly member: MemberView; readonly 
           </dd>
         </div>
       )}
-    </Facts>
+    </DescriptionList>
   );
 }
 
-function Progress({ member, words }: { readonly member: MemberView; readonly words: Catalogue }): JSX.Element {
+function Progress({ member, words }: { readonly member: MemberView; readonly words: LocaleMessages }): JSX.Element {
   return (
     <table className="table">
       <caption>{words.member.progress}</caption>
@@ -81,8 +81,8 @@ export function MemberChoice({
   readonly chosen: string | undefined;
   readonly onChoose: (name: string) => void;
 }): JSX.Element {
-  const words = useWords();
-  const members = useView((state) => state.frame?.members);
+  const words = useMessages();
+  const members = useAppState((state) => state.frame?.members);
   return (
     <div className="choice" role="group" aria-label={words.panels.member}>
       {members?.map((member) => (
@@ -103,9 +103,9 @@ export function MemberChoice({
 }
 
 export function MemberTab(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { select } = useActions();
-  const member = useView((state) => state.frame?.members.find((each) => each.name === selectedMember(state.selected)));
+  const member = useAppState((state) => state.frame?.members.find((each) => each.name === selectedMember(state.selected)));
   return (
     <div className="scroll">
       <MemberChoice

@@ -1,9 +1,9 @@
 import type { LatencyView, MemberView } from '#protocol/frame.ts';
 import { durationText } from '#web/i18n/measure.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
 /** What a member is, in a word or three: under its name, and for who cannot see the drawing. */
-export function memberStatus(member: MemberView, words: Catalogue): string {
+export function memberStatus(member: MemberView, words: LocaleMessages): string {
   if (member.life === 'dead' && member.incarnation === 0) return words.stage.notStarted;
   if (member.life !== 'up') return words.lives[member.life];
   if (member.role === 'leader' && member.leadsWithoutQuorum) return words.stage.withoutQuorum;
@@ -11,7 +11,7 @@ export function memberStatus(member: MemberView, words: Catalogue): string {
 }
 
 /** The same in short lines, as they stand on the stage. */
-export function memberLines(member: MemberView, words: Catalogue): readonly string[] {
+export function memberLines(member: MemberView, words: LocaleMessages): readonly string[] {
   const alone = member.life === 'up' && member.role === 'leader' && member.leadsWithoutQuorum;
   return alone ? [words.roles.leader, words.stage.noQuorum] : [memberStatus(member, words)];
 }
@@ -20,7 +20,7 @@ const latencyText = ({ minMicros, maxMicros }: LatencyView): string =>
   minMicros === maxMicros ? durationText(minMicros) : `${durationText(minMicros)}–${durationText(maxMicros)}`;
 
 /** What is broken about it on purpose: `disk 20 ms · clock ×2`; empty if nothing is. */
-export function faultText({ inForce }: MemberView, words: Catalogue): string {
+export function faultText({ inForce }: MemberView, words: LocaleMessages): string {
   if (inForce === undefined) return '';
   const { faultOf } = words.stage;
   const { walLatency, backendLatency, full, failFsync, tear, corrupt, armed, clock } = inForce;
@@ -39,7 +39,7 @@ export function faultText({ inForce }: MemberView, words: Catalogue): string {
 }
 
 /** A member in one phrase. */
-export function memberLabel(member: MemberView, words: Catalogue): string {
+export function memberLabel(member: MemberView, words: LocaleMessages): string {
   const faults = faultText(member, words);
   const rest = faults === '' ? '' : `, ${faults}`;
   if (member.life === 'dead' || member.life === 'crashed') return words.stage.down(member.name, memberStatus(member, words)) + rest;

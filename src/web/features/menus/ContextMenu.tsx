@@ -3,7 +3,7 @@
 import { useEffect, useLayoutEffect, useRef, useState, type JSX } from 'react';
 import type { MenuState } from '#web/store/state.ts';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
-import { useActions, usePage, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, usePage, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
 import { menuContent, type MenuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
@@ -50,7 +50,7 @@ function Entries({
 }
 
 function LineOf({ entry }: { readonly entry: MenuEntry | undefined }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { copy } = useActions();
   const [copied, setCopied] = useState('');
   const line = entry !== undefined && 'line' in entry ? entry.line : '';
@@ -92,8 +92,8 @@ function useFocusBack(): void {
 }
 
 function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
-  const words = useWords();
-  const frame = useView((state) => state.frame);
+  const words = useMessages();
+  const frame = useAppState((state) => state.frame);
   const { closeMenu, openMenu, say } = useActions();
   const { playground } = usePage();
   const ref = useRef<HTMLElement>(null);
@@ -148,6 +148,6 @@ function Menu({ menu }: { readonly menu: MenuState }): JSX.Element | undefined {
 
 /** The open menu, if there is one. */
 export function ContextMenu(): JSX.Element | undefined {
-  const menu = useView((state) => state.menu);
+  const menu = useAppState((state) => state.menu);
   return menu === undefined ? undefined : <Menu menu={menu} />;
 }

@@ -5,7 +5,7 @@ import { MAIN_TERMINAL } from '#web/store/terminal/terminal-tabs.ts';
 import { findItems, paletteItems, type PaletteItem } from '#web/features/menus/palette-items.ts';
 import { runCommand } from '#web/shared/commands/page-commands.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, usePage, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Does what an item stands for. */
 function useRun(): (item: PaletteItem) => void {
@@ -33,7 +33,7 @@ function useRun(): (item: PaletteItem) => void {
 }
 
 export function Palette(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { playground } = usePage();
   const run = useRun();
   const [query, setQuery] = useState('');

@@ -4,7 +4,7 @@ import { endpointOf } from '#base/text/member-urls.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import type { Selection } from '#protocol/selection.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { say, why, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
 
 /** Returns the key in a log entry's label, unless it is shortened, is not UTF-8, or has an ambiguous `=`. */
@@ -13,14 +13,14 @@ export function keyOfLabel(label: string): string | undefined {
   return deleted ?? put;
 }
 
-export function entryGroups(target: Extract<Selection, { readonly type: 'entry' }>, frame: Frame, words: Catalogue): MenuGroups {
+export function entryGroups(target: Extract<Selection, { readonly type: 'entry' }>, frame: Frame, words: LocaleMessages): MenuGroups {
   const view = frame.members.find(({ name }) => name === target.member);
   const label = view?.log.cells.find(({ index }) => index === target.index)?.label ?? '';
   const key = keyOfLabel(label);
   return [[why(target, words)], ...(key === undefined ? [] : [keyEntries(key, view, words)])];
 }
 
-export function keyEntries(key: string, member: MemberView | undefined, words: Catalogue): readonly MenuEntry[] {
+export function keyEntries(key: string, member: MemberView | undefined, words: LocaleMessages): readonly MenuEntry[] {
   const { entries } = words.controls;
   const at = member === undefined || member.number === 1 ? 'etcdctl' : `etcdctl --endpoints=${endpointOf(member.clientUrl)}`;
   const word = `${key.startsWith('-') ? '-- ' : ''}${quoteWord(key)}`;

@@ -5,10 +5,10 @@ import type { MemberVerb } from '#web/store/actions/tools.ts';
 import { memberLine } from '#web/store/command-lines.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { millis, more, say, why, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
 
-export function memberGroups(view: MemberView, frame: Frame, words: Catalogue): MenuGroups {
+export function memberGroups(view: MemberView, frame: Frame, words: LocaleMessages): MenuGroups {
   const { entries } = words.controls;
   const { name } = view;
   const down = view.life === 'dead' || view.life === 'crashed';
@@ -74,7 +74,7 @@ const CRASH_POINTS = [
 const SLOW_DISKS = [20_000, 200_000, 1_000_000] as const;
 const RATES = [2, 1.2, 0.5] as const;
 const NORMAL_DISK_MICROS = 1_000;
-export function partGroups(type: MemberPart, { name }: MemberView, frame: Frame, words: Catalogue): MenuGroups {
+export function partGroups(type: MemberPart, { name }: MemberView, frame: Frame, words: LocaleMessages): MenuGroups {
   const { entries } = words.controls;
   switch (type) {
     case 'disk':

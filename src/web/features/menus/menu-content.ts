@@ -5,13 +5,13 @@
 
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import type { MenuTarget } from '#web/store/state.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { entryGroups, keyEntries } from '#web/features/menus/data-menu.ts';
 import { memberGroups, partGroups } from '#web/features/menus/member-menu.ts';
 import { why, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
 import { clientGroups, linkGroups, messageGroups } from '#web/features/menus/network-menu.ts';
-import { presetEntries, stageGroups } from '#web/features/menus/stage-menu.ts';
+import { presetEntries, clusterViewGroups } from '#web/features/menus/stage-menu.ts';
 
 export interface MenuContent {
   readonly title: string;
@@ -21,7 +21,7 @@ export interface MenuContent {
 }
 
 /** What a menu shows now; undefined if what it is about is gone. */
-export function menuContent(target: MenuTarget, frame: Frame, words: Catalogue): MenuContent | undefined {
+export function menuContent(target: MenuTarget, frame: Frame, words: LocaleMessages): MenuContent | undefined {
   const { controls } = words;
   const member = (name: string): MemberView | undefined => frame.members.find((each) => each.name === name);
   switch (target.type) {
@@ -64,7 +64,7 @@ export function menuContent(target: MenuTarget, frame: Frame, words: Catalogue):
     case 'presets':
       return { title: controls.menuOf.presets, groups: [presetEntries(frame, words)], parent: { type: 'stage' } };
     case 'stage':
-      return { title: controls.menuOf.stage, groups: stageGroups(frame, words), parent: undefined };
+      return { title: controls.menuOf.stage, groups: clusterViewGroups(frame, words), parent: undefined };
     default:
       return { title: controls.actions, groups: [[why(target, words)]], parent: undefined };
   }

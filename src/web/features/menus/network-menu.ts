@@ -2,11 +2,11 @@
 
 import type { Frame, MessageView } from '#protocol/frame.ts';
 import { linkLine } from '#web/store/command-lines.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { command, millis, more, say, why, type LineEntry, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
 
-export function linkGroups(from: string, to: string, words: Catalogue): MenuGroups {
+export function linkGroups(from: string, to: string, words: LocaleMessages): MenuGroups {
   const { entries } = words.controls;
   const [a, b] = [clientName(from, words), clientName(to, words)];
   return [
@@ -33,7 +33,7 @@ export function linkGroups(from: string, to: string, words: Catalogue): MenuGrou
 const CLIENT_KINDS: ReadonlySet<MessageView['kind']> = new Set(['call', 'reply', 'watch-event']);
 
 /** What can be done to a message that is on its way. */
-export function messageFaults({ id, kind, lost }: MessageView, words: Catalogue): readonly LineEntry[] {
+export function messageFaults({ id, kind, lost }: MessageView, words: LocaleMessages): readonly LineEntry[] {
   if (CLIENT_KINDS.has(kind) || lost !== undefined) return [];
   const { entries } = words.controls;
   const line = (action: string): string => `play message ${id} --${action}`;
@@ -46,7 +46,7 @@ export function messageFaults({ id, kind, lost }: MessageView, words: Catalogue)
   ];
 }
 
-export function messageGroups(message: MessageView, words: Catalogue): MenuGroups {
+export function messageGroups(message: MessageView, words: LocaleMessages): MenuGroups {
   return [
     messageFaults(message, words),
     [
@@ -60,7 +60,7 @@ export function messageGroups(message: MessageView, words: Catalogue): MenuGroup
   ].filter((group) => group.length > 0);
 }
 
-export function clientGroups(name: string, frame: Frame, words: Catalogue): MenuGroups {
+export function clientGroups(name: string, frame: Frame, words: LocaleMessages): MenuGroups {
   const { entries } = words.controls;
   const client = frame.clients.find((each) => each.name === name);
   const process: readonly MenuEntry[] =

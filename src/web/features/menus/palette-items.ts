@@ -7,7 +7,7 @@ import { patternText } from '#base/text/pattern-text.ts';
 import { linkLine } from '#web/store/command-lines.ts';
 import { STEP_CHOICES, type StepChoice } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { menuContent } from '#web/features/menus/menu-content.ts';
 import type { MenuEntry } from '#web/shared/menu/menu-entry.ts';
 import { COMMANDS, isOffered, PAGE_COMMANDS, type PageCommand } from '#web/shared/commands/page-commands.ts';
@@ -31,7 +31,7 @@ const lines = (prefix: string, groups: readonly (readonly MenuEntry[])[], name: 
     );
 
 /** Everything, in the order in which it is listed without a search. */
-export function paletteItems(state: PlaygroundState, words: Catalogue): readonly PaletteItem[] {
+export function paletteItems(state: PlaygroundState, words: LocaleMessages): readonly PaletteItem[] {
   const { frame } = state;
   if (frame === undefined) return [];
   const { commands, palette } = words.controls;
@@ -79,7 +79,7 @@ export function paletteItems(state: PlaygroundState, words: Catalogue): readonly
 const isLine = (query: string): boolean => /^(play|etcdctl|etcdutl|curl|http|at)\s+\S/.test(query.trim());
 
 /** Those in which every word of the query stands, best first; a typed line comes before all. */
-export function findItems(items: readonly PaletteItem[], query: string, words: Catalogue): readonly PaletteItem[] {
+export function findItems(items: readonly PaletteItem[], query: string, words: LocaleMessages): readonly PaletteItem[] {
   const asked = query.trim().toLowerCase();
   const wanted = asked.split(/\s+/).filter((word) => word !== '');
   const scored = items.flatMap((item, at) => {

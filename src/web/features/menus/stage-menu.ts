@@ -2,7 +2,7 @@
 
 import type { Frame } from '#protocol/frame.ts';
 import { PRESETS, presetLines } from '#web/store/presets.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { COMMANDS } from '#web/shared/commands/page-commands.ts';
 import { command, more, say, type MenuEntry, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
 
@@ -15,7 +15,7 @@ function sidesOf(line: string): string {
     .join(' | ');
 }
 
-export function presetEntries(frame: Frame, words: Catalogue): readonly MenuEntry[] {
+export function presetEntries(frame: Frame, words: LocaleMessages): readonly MenuEntry[] {
   return PRESETS.flatMap((preset) => {
     const lines = presetLines(preset, frame.members);
     const [first] = lines;
@@ -25,7 +25,7 @@ export function presetEntries(frame: Frame, words: Catalogue): readonly MenuEntr
   });
 }
 
-export function stageGroups(frame: Frame, words: Catalogue): MenuGroups {
+export function clusterViewGroups(frame: Frame, words: LocaleMessages): MenuGroups {
   const { entries } = words.controls;
   const several = frame.members.length > 1;
   return [

@@ -8,14 +8,14 @@ import { chineseAttached } from '#web/i18n/zh-CN/page/attached.ts';
 import { englishAttached } from '#web/i18n/en/page/attached.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/data/data.css';
 
 /** Beside the playground's own page. */
 const PAGE = './real.html';
 
 export function AttachDialog(): JSX.Element {
-  const { attach: words } = useView((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
+  const { attach: words } = useAppState((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
   const { attach } = useActions();
   return (
     <Dialog title={words.title}>

@@ -2,7 +2,7 @@
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import type { AttachAnswer, AttachQuery } from '#protocol/attached.ts';
-import type { AttachedWords } from '#web/i18n/en/page/attached.ts';
+import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import '#web/features/remote/attached.css';
 
@@ -14,7 +14,7 @@ interface AttachFormProps {
   readonly attach: (query: AttachQuery) => Promise<AttachAnswer>;
   /** Whether to offer certificate files; a browser that connects directly uses its own. */
   readonly hasFiles: boolean;
-  readonly words: AttachedWords['attach'];
+  readonly words: RemoteMessages['attach'];
 }
 
 export function AttachForm({ attach, hasFiles, words }: AttachFormProps): JSX.Element {

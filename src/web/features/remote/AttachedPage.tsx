@@ -11,11 +11,11 @@ import { PageTools } from '#web/features/remote/PageTools.tsx';
 import { leaderOf } from '#web/features/remote/real-frame.ts';
 import { RealMembers, Troubles, Warnings } from '#web/features/remote/RealMembers.tsx';
 import { RealRing } from '#web/features/remote/RealRing.tsx';
-import { EMPTY_TAPE, withEarlier, withSample, type SampleStore, type SeenTape } from '#web/features/remote/seen-tape.ts';
+import { EMPTY_TIMELINE, withEarlier, withSample, type SampleStore, type SampleHistory } from '#web/features/remote/seen-tape.ts';
 import { SeenTimeline } from '#web/features/remote/SeenTimeline.tsx';
 import { DataViews } from '#web/features/data/DataViews.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';
-import { PlaygroundContext, usePage, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { PlaygroundContext, usePage, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/data/data.css';
 import '#web/features/remote/attached.css';
 
@@ -23,15 +23,15 @@ import '#web/features/remote/attached.css';
 const POLL_MILLIS = 2000;
 
 interface Seen {
-  readonly tape: SeenTape;
+  readonly tape: SampleHistory;
   readonly isServerDown: boolean;
 }
 
 /** Polls the cluster while the page is visible, and at once after a command. */
 function useCluster(look: () => Promise<RealCluster>, kept: SampleStore): Seen {
-  const [seen, setSeen] = useState<Seen>({ tape: EMPTY_TAPE, isServerDown: false });
+  const [seen, setSeen] = useState<Seen>({ tape: EMPTY_TIMELINE, isServerDown: false });
   const isBegun = useRef(false);
-  const ended = useView(({ data }) => data.runs.filter(({ output }) => !output.busy).at(-1)?.id);
+  const ended = useAppState(({ data }) => data.runs.filter(({ output }) => !output.busy).at(-1)?.id);
   useEffect(() => {
     let isOver = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -87,8 +87,8 @@ export interface AttachedPageProps extends CopyActions {
 }
 
 export function AttachedPage({ look, kept, sourceOf, agreement, ...copying }: AttachedPageProps): JSX.Element {
-  const words = useView((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
-  const { name } = useWords();
+  const words = useAppState((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
+  const { name } = useMessages();
   const { tape, isServerDown } = useCluster(look, kept);
   const [at, setAt] = useState<number>();
   const newest = tape.samples.at(-1)?.cluster;

@@ -1,7 +1,7 @@
 /** Shows the command that a click stands for before it changes a real cluster. */
 
 import { useEffect, useRef, useSyncExternalStore, type JSX } from 'react';
-import type { AttachedWords } from '#web/i18n/en/page/attached.ts';
+import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
 
 /** Commands that wait for the user's confirmation. */
 export interface PendingConfirmations {
@@ -16,7 +16,7 @@ export function ConfirmLine({
   words,
 }: {
   readonly agreement: PendingConfirmations;
-  readonly words: AttachedWords['confirm'];
+  readonly words: RemoteMessages['confirm'];
 }): JSX.Element | null {
   const line = useSyncExternalStore(agreement.subscribe, agreement.line);
   return line === undefined ? null : <Question key={line} line={line} answer={agreement.answer} words={words} />;
@@ -29,7 +29,7 @@ function Question({
 }: {
   readonly line: string;
   readonly answer: (agreed: boolean) => void;
-  readonly words: AttachedWords['confirm'];
+  readonly words: RemoteMessages['confirm'];
 }): JSX.Element {
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => {

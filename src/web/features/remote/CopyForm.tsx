@@ -4,7 +4,7 @@ import { useState, type JSX, type SubmitEvent } from 'react';
 import { utf8 } from '#base/bytes.ts';
 import type { CopyAnswer, CopyQuery } from '#protocol/attached.ts';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX } from '#protocol/data/snapshot.ts';
-import type { AttachedWords } from '#web/i18n/en/page/attached.ts';
+import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
 import { sizeText } from '#web/shared/text/size-text.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { useDataMember } from '#web/features/data/parts/use-data.ts';
@@ -15,7 +15,7 @@ export interface CopyActions {
   readonly openCopy: (text: string) => boolean;
 }
 
-export function CopyForm({ copy, openCopy, words }: CopyActions & { readonly words: AttachedWords }): JSX.Element {
+export function CopyForm({ copy, openCopy, words }: CopyActions & { readonly words: RemoteMessages }): JSX.Element {
   const member = useDataMember();
   const [prefix, setPrefix] = useState('');
   const [isBusy, setBusy] = useState(false);

@@ -6,7 +6,7 @@ import { chineseAttached } from '#web/i18n/zh-CN/page/attached.ts';
 import { englishAttached } from '#web/i18n/en/page/attached.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';
 import { PageTools } from '#web/features/remote/PageTools.tsx';
-import { useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/data/data.css';
 import '#web/features/remote/attached.css';
 
@@ -17,8 +17,8 @@ interface DirectPageProps {
 }
 
 export function DirectPage({ origin, attach }: DirectPageProps): JSX.Element {
-  const { attach: words } = useView((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
-  const { name } = useWords();
+  const { attach: words } = useAppState((state) => state.language) === 'zh' ? chineseAttached : englishAttached;
+  const { name } = useMessages();
   return (
     <div className="attached">
       <header className="attached-header">

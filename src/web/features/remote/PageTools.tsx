@@ -1,12 +1,12 @@
 /** Language and theme, on the pages of real clusters. */
 
 import type { JSX } from 'react';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function PageTools(): JSX.Element {
-  const { header, name } = useWords();
-  const language = useView((state) => state.language);
-  const other = useView((state) => state.theme) === 'light' ? 'dark' : 'light';
+  const { header, name } = useMessages();
+  const language = useAppState((state) => state.language);
+  const other = useAppState((state) => state.theme) === 'light' ? 'dark' : 'light';
   const { setLanguage, setTheme } = useActions();
   return (
     <nav className="page-tools" aria-label={name}>

@@ -2,14 +2,14 @@
 
 import type { JSX } from 'react';
 import type { RealCluster, RealMember } from '#protocol/attached.ts';
-import type { AttachedWords } from '#web/i18n/en/page/attached.ts';
+import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
 import { missingQuorum, nameIn, stateOf } from '#web/features/remote/real-frame.ts';
 import { sizeText } from '#web/shared/text/size-text.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 interface Props {
   readonly cluster: RealCluster;
-  readonly words: AttachedWords;
+  readonly words: RemoteMessages;
 }
 
 function Row({ cluster, member, words }: Props & { readonly member: RealMember }): JSX.Element {

@@ -5,9 +5,9 @@ import type { RealCluster } from '#protocol/attached.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { ringAngle, ringPoint } from '#web/features/cluster/drawing/ring-layout.ts';
 import { crownAbove } from '#web/features/cluster/drawing/stage-shape.ts';
-import type { AttachedWords } from '#web/i18n/en/page/attached.ts';
+import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
 import { nameIn, realMemberView, stateOf } from '#web/features/remote/real-frame.ts';
-import { useWords } from '#web/shared/hooks/playground-context.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 const HEIGHT = 410;
 /** Room beside the ring for a member's name. */
@@ -15,8 +15,8 @@ const MARGIN = 76;
 /** Members up to which there is room for larger discs. */
 const FEW = 5;
 
-export function RealRing({ cluster, words }: { readonly cluster: RealCluster; readonly words: AttachedWords }): JSX.Element {
-  const { stage } = useWords();
+export function RealRing({ cluster, words }: { readonly cluster: RealCluster; readonly words: RemoteMessages }): JSX.Element {
+  const { stage } = useMessages();
   const { members } = cluster;
   const radius = members.length > FEW ? 26 : 36;
   // No wider than needed: a phone scales the drawing down, and its text with it.

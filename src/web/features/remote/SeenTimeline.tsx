@@ -1,8 +1,8 @@
 /** A slider over the recorded samples of a real cluster, and the list of changes between them. */
 
 import type { JSX } from 'react';
-import type { AttachedWords } from '#web/i18n/en/page/attached.ts';
-import type { Change, SeenTape } from '#web/features/remote/seen-tape.ts';
+import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
+import type { Change, SampleHistory } from '#web/features/remote/seen-tape.ts';
 
 /** A longer interval between two samples is reported as a gap. */
 const GAP_MILLIS_MIN = 6000;
@@ -15,7 +15,7 @@ function timeText(at: number): string {
   return `${two(time.getHours())}:${two(time.getMinutes())}:${two(time.getSeconds())}`;
 }
 
-function changeText(change: Change, words: AttachedWords['tape']): string {
+function changeText(change: Change, words: RemoteMessages['tape']): string {
   switch (change.type) {
     case 'leader':
       return words.leader(change.member, change.term);
@@ -31,11 +31,11 @@ function changeText(change: Change, words: AttachedWords['tape']): string {
 }
 
 interface SeenTimelineProps {
-  readonly tape: SeenTape;
+  readonly tape: SampleHistory;
   /** The sample that is shown; undefined: the newest, whichever that is. */
   readonly shown: number | undefined;
   readonly onShow: (at: number | undefined) => void;
-  readonly words: AttachedWords['tape'];
+  readonly words: RemoteMessages['tape'];
 }
 
 export function SeenTimeline({ tape: { samples, changes }, shown, onShow, words }: SeenTimelineProps): JSX.Element | null {

@@ -1,7 +1,14 @@
 import { describe, expect, it } from 'vitest';
 
 import type { RealCluster, RealMember, RealStatus } from '#protocol/attached.ts';
-import { changesBetween, EMPTY_TAPE, SAMPLES_MAX, withEarlier, withSample, type SeenTape } from '#web/features/remote/seen-tape.ts';
+import {
+  changesBetween,
+  EMPTY_TIMELINE,
+  SAMPLES_MAX,
+  withEarlier,
+  withSample,
+  type SampleHistory,
+} from '#web/features/remote/seen-tape.ts';
 
 const status = (leader: string, term: number): RealStatus => ({
   version: '3.5.16',
@@ -49,7 +56,7 @@ describe('what was seen of a real cluster', () => {
   });
 
   it('keeps so many samples, and the changes that were seen in them', () => {
-    let tape: SeenTape = EMPTY_TAPE;
+    let tape: SampleHistory = EMPTY_TIMELINE;
     for (let at = 1; at <= SAMPLES_MAX + 5; at++)
       tape = withSample(tape, { at, cluster: cluster(member('1', status('1', at < 4 ? 2 : 3))) });
     expect([tape.samples.length, tape.samples[0]?.at, tape.changes]).toEqual([SAMPLES_MAX, 6, []]);
@@ -59,7 +66,7 @@ describe('what was seen of a real cluster', () => {
 
   it('goes on after a reload, unless another cluster had the same addresses', () => {
     const seen = (at: number, id: string, term: number) => ({ at, cluster: { ...cluster(member('1', status('1', term))), id } });
-    const now = withSample(EMPTY_TAPE, seen(9, 'c', 4));
+    const now = withSample(EMPTY_TIMELINE, seen(9, 'c', 4));
     const tape = withEarlier(now, [seen(1, 'other', 1), seen(2, 'c', 2), seen(3, '', 3), seen(9, 'c', 4)]);
     expect(tape.samples.map(({ at }) => at)).toEqual([2, 3, 9]);
     expect(tape.changes.map(({ at }) => at)).toEqual([3, 9]);

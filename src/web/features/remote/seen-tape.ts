@@ -24,7 +24,7 @@ export interface SeenChange {
   readonly change: Change;
 }
 
-export interface SeenTape {
+export interface SampleHistory {
   /** Oldest first. */
   readonly samples: readonly Sample[];
   readonly changes: readonly SeenChange[];
@@ -37,7 +37,7 @@ export interface SampleStore {
   keep(sample: Sample): Promise<void>;
 }
 
-export const EMPTY_TAPE: SeenTape = { samples: [], changes: [] };
+export const EMPTY_TIMELINE: SampleHistory = { samples: [], changes: [] };
 
 /** Three hours, at one every two seconds; the oldest fall away. */
 export const SAMPLES_MAX = 5400;
@@ -79,7 +79,7 @@ export function changesBetween(before: RealCluster, after: RealCluster): readonl
 const changesFrom = (before: Sample, { at, cluster }: Sample): readonly SeenChange[] =>
   changesBetween(before.cluster, cluster).map((change) => ({ at, change }));
 
-export function withSample({ samples, changes }: SeenTape, sample: Sample): SeenTape {
+export function withSample({ samples, changes }: SampleHistory, sample: Sample): SampleHistory {
   const last = samples.at(-1);
   const kept = [...samples, sample].slice(-SAMPLES_MAX);
   const since = kept[0]?.at ?? 0;
@@ -90,7 +90,7 @@ export function withSample({ samples, changes }: SeenTape, sample: Sample): Seen
  * Puts what was seen before the page was loaded in front. Where another cluster had the same addresses, nothing of that
  * one.
  */
-export function withEarlier({ samples }: SeenTape, earlier: readonly Sample[]): SeenTape {
+export function withEarlier({ samples }: SampleHistory, earlier: readonly Sample[]): SampleHistory {
   const first = samples[0]?.at ?? Infinity;
   const all = [...earlier.filter(({ at }) => at < first), ...samples].slice(-SAMPLES_MAX);
   const id = all.findLast(({ cluster }) => cluster.id !== '')?.cluster.id;

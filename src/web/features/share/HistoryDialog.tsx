@@ -6,7 +6,7 @@ import type { HistoryState } from '#web/store/state.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/features/member/inspector.css';
 import '#web/features/analysis/safety/safety.css';
@@ -17,7 +17,7 @@ type Judged = Extract<HistoryAnswer, { readonly type: 'judged' }>;
 const noTime = (): string => '';
 
 function Operations({ judged }: { readonly judged: Judged }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const [ref, size] = useSize<HTMLDivElement>();
   const { operations, verdict, count, initial } = judged;
   const scene = useMemo(() => {
@@ -44,7 +44,7 @@ function Operations({ judged }: { readonly judged: Judged }): JSX.Element {
 }
 
 export function HistoryDialog({ history }: { readonly history: HistoryState }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { judgeAs } = useActions();
   const { name, options, answer } = history;
   const { model, initial = '' } = options;

@@ -1,15 +1,15 @@
 /** The link to the beat of a lesson: to copy, or for the cameras of a class. */
 
 import { useState, type JSX } from 'react';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { AddressField } from '#web/features/share/AddressField.tsx';
 import { QrButton } from '#web/features/share/QrButton.tsx';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
 
 export function LessonLink({ copy }: { readonly copy: (text: string) => void }): JSX.Element | undefined {
-  const words = useWords();
+  const words = useMessages();
   const { lessonLink, showSheets } = useActions();
-  const lesson = useView((state) => state.lesson);
+  const lesson = useAppState((state) => state.lesson);
   const [qr, setQr] = useState(false);
   if (lesson === undefined || lesson.name === '') return undefined;
   const address = lessonLink(lesson.name, lesson.beat);

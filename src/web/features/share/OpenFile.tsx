@@ -1,11 +1,11 @@
 /** A file comes in: chosen, or dropped anywhere on the page. */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
-import { useActions, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 
 export function OpenFileButton(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
@@ -21,7 +21,7 @@ const holdsFile = (event: DragEvent): boolean => event.dataTransfer?.types.inclu
 
 /** Covers the page while a file is dragged over it. */
 export function DropPlace(): JSX.Element | undefined {
-  const words = useWords();
+  const words = useMessages();
   const { openFile } = useActions();
   const [over, setOver] = useState(false);
   useEffect(() => {

@@ -3,15 +3,15 @@
 import { useState, type JSX } from 'react';
 import { SCENARIO_IDS, type ScenarioId } from '#protocol/scenario.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { QrButton } from '#web/features/share/QrButton.tsx';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
 import '#web/shared/styles/share.css';
 
 function Scenario({ id, onSaid }: { readonly id: ScenarioId; readonly onSaid: (text: string) => void }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { copy, lessonLink, openLesson } = useActions();
-  const opening = useView((state) => state.lessonOpening !== undefined);
+  const opening = useAppState((state) => state.lessonOpening !== undefined);
   const [qr, setQr] = useState(false);
   const link = lessonLink(id, 0);
   const { name, shows } = words.scenarios.of[id];
@@ -42,7 +42,7 @@ function Scenario({ id, onSaid }: { readonly id: ScenarioId; readonly onSaid: (t
 }
 
 export function ScenariosDialog(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const [said, setSaid] = useState('');
   return (
     <Dialog title={words.scenarios.title}>

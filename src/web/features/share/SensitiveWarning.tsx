@@ -1,10 +1,10 @@
 import { useMemo, type JSX } from 'react';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
-import { useWords } from '#web/shared/hooks/playground-context.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Warns if the run in `file` contains credentials or the data of a real cluster. */
 export function SensitiveWarning({ file }: { readonly file: string }): JSX.Element | undefined {
-  const words = useWords().share;
+  const words = useMessages().share;
   const kinds = useMemo(() => sensitiveInRunFile(file), [file]);
   if (kinds.length === 0) return undefined;
   return (

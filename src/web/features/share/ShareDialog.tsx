@@ -2,7 +2,7 @@
 
 import { useEffect, useState, type JSX } from 'react';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, usePage, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, usePage, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { AddressField } from '#web/features/share/AddressField.tsx';
 import { QrButton } from '#web/features/share/QrButton.tsx';
 import { QrCode } from '#web/shared/components/QrCode.tsx';
@@ -18,7 +18,7 @@ import { shivizText } from '#web/features/share/drawing/shiviz-text.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
 import type { SharedRun } from '#web/store/actions/tools.ts';
-import type { History } from '#protocol/history.ts';
+import type { SpaceTimeData } from '#protocol/history.ts';
 import '#web/shared/styles/share.css';
 
 /** Virtual time before the shown instant that goes into a diagram, µs. */
@@ -37,7 +37,7 @@ interface LinkPartProps {
 }
 
 function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const [qr, setQr] = useState(false);
   return (
     <section>
@@ -66,7 +66,7 @@ function LinkPart({ address, playing, onPlaying, copy }: LinkPartProps): JSX.Ele
 }
 
 function FilesPart({ shared, onSaveTrace }: { readonly shared: SharedRun; readonly onSaveTrace: () => void }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   return (
     <section>
       <h3>{words.share.files}</h3>
@@ -92,14 +92,14 @@ function ToolsPart({
   readonly copy: (text: string) => void;
   readonly act: (work: () => Promise<void>) => void;
 }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { history } = useActions();
   const { playground } = usePage();
   const nameOf = (lane: string): string => clientName(lane, words);
-  const selected = useView((state) => state.selected);
-  const related = useView((state) => state.related);
+  const selected = useAppState((state) => state.selected);
+  const related = useAppState((state) => state.related);
   const only = concerns(selected, related);
-  const known = async (): Promise<{ readonly found: History; readonly now: number }> => {
+  const known = async (): Promise<{ readonly found: SpaceTimeData; readonly now: number }> => {
     const now = playground.store.getState().frame?.now ?? 0;
     const found = await history({ from: Math.max(0, now - STRETCH), to: now, heartbeats: false });
     if (found.members.length === 0) throw new Error(words.share.noHistory);
@@ -144,7 +144,7 @@ function ToolsPart({
 }
 
 function EmbedPart({ address, copy }: { readonly address: string; readonly copy: (text: string) => void }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const html = `<iframe src="${address.replace('#', '?embed#')}" title="etcd playground" width="800" height="520"></iframe>`;
   return (
     <section>
@@ -161,9 +161,9 @@ function EmbedPart({ address, copy }: { readonly address: string; readonly copy:
 }
 
 export function ShareDialog(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { copy: copyText, sharedRun, show, traceJson, setLoadFailed } = useActions();
-  const generation = useView((state) => state.frame?.run.generation);
+  const generation = useAppState((state) => state.frame?.run.generation);
   const [shared, setShared] = useState<SharedRun>();
   const [said, setSaid] = useState<Said>({ type: 'none' });
   const [playing, setPlaying] = useState(false);

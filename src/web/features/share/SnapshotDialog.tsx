@@ -8,12 +8,12 @@ import type { SnapshotState } from '#web/store/state.ts';
 import { sizeText } from '#web/shared/text/size-text.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/data/data.css';
 import '#web/shared/styles/share.css';
 
 export function SnapshotDialog({ snapshot: { file, prefix, answer } }: { readonly snapshot: SnapshotState }): JSX.Element {
-  const words = useView((state) => state.language) === 'zh' ? chineseSnapshot : englishSnapshot;
+  const words = useAppState((state) => state.language) === 'zh' ? chineseSnapshot : englishSnapshot;
   const { readSnapshot, openCopy } = useActions();
   const [typed, setTyped] = useState(prefix);
   return (

@@ -2,8 +2,8 @@
 
 import { createRoot } from 'react-dom/client';
 import { flushSync } from 'react-dom';
-import type { History } from '#protocol/history.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { SpaceTimeData } from '#protocol/history.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import { spaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
 
@@ -32,11 +32,11 @@ const SCALE = 2;
 
 /** @param now the instant that is shown, µs */
 export interface DiagramSetting {
-  readonly history: History;
+  readonly history: SpaceTimeData;
   readonly now: number;
   /** Time to be seen without the quiet stretches, µs. */
   readonly busy: number;
-  readonly words: Catalogue;
+  readonly words: LocaleMessages;
   readonly nameOf: (lane: string) => string;
 }
 

@@ -11,7 +11,7 @@ import { axisOf, SPACE_TIME_LEFT, SPACE_TIME_RIGHT, spaceTimeScene } from '#web/
 import { clientName } from '#web/shared/text/client-name.ts';
 import { useHistory } from '#web/features/space-time/use-history.ts';
 import { SPAN, useGestures, type ShownTime } from '#web/features/space-time/use-shown-time.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { pointOn } from '#web/shared/hooks/pointer-place.ts';
 import type { Size } from '#web/shared/hooks/use-size.ts';
 
@@ -25,7 +25,7 @@ interface FilterProps {
 }
 
 function Filters({ filter, onFilter }: FilterProps): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   return (
     <>
       <select
@@ -58,11 +58,13 @@ function Filters({ filter, onFilter }: FilterProps): JSX.Element {
 }
 
 export function SpaceTime({ size }: { readonly size: Size }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { select, point, openMenu, seek } = useActions();
-  const only = useView((state) => selectedMember(state.selected) ?? (state.selected?.type === 'client' ? state.selected.name : undefined));
-  const chosen = useView((state) => (state.selected?.type === 'message' ? state.selected.id : undefined));
-  const related = useView((state) => state.related);
+  const only = useAppState(
+    (state) => selectedMember(state.selected) ?? (state.selected?.type === 'client' ? state.selected.name : undefined),
+  );
+  const chosen = useAppState((state) => (state.selected?.type === 'message' ? state.selected.id : undefined));
+  const related = useAppState((state) => state.related);
   const [shownTime, setLens] = useState<ShownTime>({ span: SPAN.first, endAt: undefined });
   const [asked, setAsked] = useState<FlightFilter>({ only: undefined, group: 'all', text: '' });
   const known = useHistory(asked.group === 'heartbeat');

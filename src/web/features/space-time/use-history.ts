@@ -2,9 +2,9 @@
 
 import { useEffect, useState } from 'react';
 import type { Frame } from '#protocol/frame.ts';
-import type { History } from '#protocol/history.ts';
+import type { SpaceTimeData } from '#protocol/history.ts';
 import { newestQuestion } from '#web/shared/hooks/newest-question.ts';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Virtual time before the present that is asked for, µs. */
 const REACH = 120_000_000;
@@ -12,14 +12,14 @@ const REACH = 120_000_000;
 const ASK_MILLIS = 120;
 
 interface Known {
-  readonly history: History;
+  readonly history: SpaceTimeData;
   readonly now: number;
 }
 
 /** What is known up to the instant that is shown. @param heartbeats with them */
 export function useHistory(heartbeats: boolean): Known | undefined {
   const { history } = useActions();
-  const frame = useView((state) => state.frame);
+  const frame = useAppState((state) => state.frame);
   const [known, setKnown] = useState<Known>();
   const [setQuestion] = useState(() =>
     newestQuestion<{ readonly frame: Frame; readonly heartbeats: boolean }>({

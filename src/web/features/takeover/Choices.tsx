@@ -1,12 +1,12 @@
 /** What can be done with a message, by click or number key. On one's own the index of a commit is typed. */
 
 import { useState, type JSX } from 'react';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
-import { useTakeoverWords } from '#web/features/takeover/takeover-words.ts';
-import type { AskedView } from '#protocol/takeover.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
+import type { DecisionPrompt } from '#protocol/takeover.ts';
 
-function CommitIndex({ asked }: { readonly asked: AskedView }): JSX.Element {
-  const words = useTakeoverWords();
+function CommitIndex({ asked }: { readonly asked: DecisionPrompt }): JSX.Element {
+  const words = useTakeoverMessages();
   const { decide } = useActions();
   const [text, setText] = useState('');
   const { commit, last } = asked.self;
@@ -38,10 +38,10 @@ function CommitIndex({ asked }: { readonly asked: AskedView }): JSX.Element {
   );
 }
 
-export function Choices({ asked }: { readonly asked: AskedView }): JSX.Element {
-  const words = useTakeoverWords();
+export function Choices({ asked }: { readonly asked: DecisionPrompt }): JSX.Element {
+  const words = useTakeoverMessages();
   const { decide } = useActions();
-  const isHelped = useView((state) => state.game.grade === 'help');
+  const isHelped = useAppState((state) => state.game.grade === 'help');
   if (asked.kind === 'commit' && !isHelped) return <CommitIndex asked={asked} />;
   return (
     <ol className="lesson-answers" aria-label={words.choices}>

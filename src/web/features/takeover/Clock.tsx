@@ -3,12 +3,12 @@
 import { useEffect, useState, type JSX } from 'react';
 import { CLOCK_MILLIS } from '#web/store/takeover-game.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
-import { useTakeoverWords } from '#web/features/takeover/takeover-words.ts';
+import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
 
 const SECOND = 1000;
 
 export function Clock(): JSX.Element {
-  const words = useTakeoverWords();
+  const words = useTakeoverMessages();
   const { decide } = useActions();
   const [left, setLeft] = useState(CLOCK_MILLIS / SECOND);
   useEffect(() => {

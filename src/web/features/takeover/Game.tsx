@@ -2,16 +2,16 @@
 
 import type { JSX } from 'react';
 import { GRADES, PLAYERS_MAX } from '#web/store/takeover-game.ts';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
-import { useTakeoverWords } from '#web/features/takeover/takeover-words.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
 
 const NAME_MAX = 30;
 
 /** Who plays, how each has done, and who is next. */
 function Players(): JSX.Element {
-  const words = useTakeoverWords();
+  const words = useTakeoverMessages();
   const { namePlayer } = useActions();
-  const { players, next } = useView((state) => state.game);
+  const { players, next } = useAppState((state) => state.game);
   return (
     <ol className="takeover-players" aria-label={words.players}>
       {players.map(({ name, right, answers }, i) => (
@@ -31,9 +31,9 @@ function Players(): JSX.Element {
 }
 
 export function Game(): JSX.Element {
-  const words = useTakeoverWords();
+  const words = useTakeoverMessages();
   const { setGrade, setPlayers } = useActions();
-  const { grade, players } = useView((state) => state.game);
+  const { grade, players } = useAppState((state) => state.game);
   const [only] = players;
   return (
     <div className="takeover-game">

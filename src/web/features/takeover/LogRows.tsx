@@ -1,18 +1,18 @@
 /** Entries that are sent, above the member's own: where they meet decides whether they fit. */
 
 import type { JSX } from 'react';
-import { useView } from '#web/shared/hooks/playground-context.ts';
-import { useTakeoverWords } from '#web/features/takeover/takeover-words.ts';
-import type { AskedView } from '#protocol/takeover.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
+import type { DecisionPrompt } from '#protocol/takeover.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
 /** Columns at most: the newest. */
 const COLUMNS_MAX = 8;
 
-export function LogRows({ asked }: { readonly asked: AskedView }): JSX.Element | undefined {
-  const words = useTakeoverWords();
-  const member = useView((state) => state.takeover?.member);
-  const cells = useView((state) => state.frame?.members.find(({ name }) => name === member)?.log.cells) ?? [];
+export function LogRows({ asked }: { readonly asked: DecisionPrompt }): JSX.Element | undefined {
+  const words = useTakeoverMessages();
+  const member = useAppState((state) => state.takeover?.member);
+  const cells = useAppState((state) => state.frame?.members.find(({ name }) => name === member)?.log.cells) ?? [];
   if (asked.kind !== 'append' && asked.kind !== 'old-leader') return undefined;
   const sent = [asked.place, ...asked.entries].filter(({ index }) => index > 0);
   if (sent.length === 0) return undefined;

@@ -1,17 +1,17 @@
 /** The member that the visitor decides for, beside the stage. */
 
 import type { JSX } from 'react';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import { Game } from '#web/features/takeover/Game.tsx';
-import { useTakeoverWords } from '#web/features/takeover/takeover-words.ts';
+import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
 import { Turn } from '#web/features/takeover/Turn.tsx';
 import '#web/features/course/lesson.css';
 import '#web/features/takeover/takeover.css';
 
 export function TakeoverPanel(): JSX.Element | undefined {
-  const words = useTakeoverWords();
+  const words = useTakeoverMessages();
   const { handBack } = useActions();
-  const takeover = useView((state) => state.takeover);
+  const takeover = useAppState((state) => state.takeover);
   if (takeover === undefined) return undefined;
   return (
     <section className="card lesson takeover sheet" aria-label={words.region}>

@@ -2,21 +2,21 @@
 
 import { useEffect, useRef, type JSX } from 'react';
 import { scrollToNew } from '#web/features/course/scroll-to-new.ts';
-import { useInspectWords } from '#web/shared/text/inspect-words.ts';
+import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
 import { askedNow } from '#web/store/actions/takeover-actions.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Choices } from '#web/features/takeover/Choices.tsx';
 import { Clock } from '#web/features/takeover/Clock.tsx';
 import { LogRows } from '#web/features/takeover/LogRows.tsx';
-import { useTakeoverWords } from '#web/features/takeover/takeover-words.ts';
-import type { AskedView, TakeoverView, VerdictView } from '#protocol/takeover.ts';
+import { useTakeoverMessages } from '#web/features/takeover/takeover-words.ts';
+import type { DecisionPrompt, TakeoverView, VerdictView } from '#protocol/takeover.ts';
 import '#web/features/course/lesson.css';
 import '#web/features/takeover/takeover.css';
 
-function Asked({ asked, round }: { readonly asked: AskedView; readonly round: number }): JSX.Element {
-  const words = useTakeoverWords();
-  const { grade, players, next } = useView((state) => state.game);
-  const isAlone = useView((state) => state.lesson !== undefined) || players.length === 1;
+function Asked({ asked, round }: { readonly asked: DecisionPrompt; readonly round: number }): JSX.Element {
+  const words = useTakeoverMessages();
+  const { grade, players, next } = useAppState((state) => state.game);
+  const isAlone = useAppState((state) => state.lesson !== undefined) || players.length === 1;
   return (
     <>
       <div className="takeover-round">
@@ -43,7 +43,7 @@ function Asked({ asked, round }: { readonly asked: AskedView; readonly round: nu
 
 /** What became of the last answer. */
 function Verdict({ last }: { readonly last: VerdictView }): JSX.Element {
-  const words = useTakeoverWords();
+  const words = useTakeoverMessages();
   const { isRight, chosen } = last;
   const head = isRight ? words.right : chosen === undefined ? words.late(last) : words.wrong(last);
   return (
@@ -59,10 +59,10 @@ function Verdict({ last }: { readonly last: VerdictView }): JSX.Element {
 
 /** Guarantees that are broken by now, whoever broke them. */
 function Broken(): JSX.Element | undefined {
-  const { broken } = useTakeoverWords();
-  const listed = useWords().names;
-  const { property } = useInspectWords().safety;
-  const safety = useView((state) => state.frame?.safety);
+  const { broken } = useTakeoverMessages();
+  const listed = useMessages().names;
+  const { property } = useInspectMessages().safety;
+  const safety = useAppState((state) => state.frame?.safety);
   const names = (safety ?? []).flatMap((each) => (each.state === 'violated' ? [property(each.property).name] : []));
   if (names.length === 0) return undefined;
   return (
@@ -74,10 +74,10 @@ function Broken(): JSX.Element | undefined {
 
 /** A lesson cannot be done any more once a guarantee is broken that it asks for. */
 function Again(): JSX.Element | undefined {
-  const { again } = useWords().lesson;
+  const { again } = useMessages().lesson;
   const { openLesson } = useActions();
-  const lesson = useView((state) => state.lesson);
-  const isSafe = useView((state) => state.frame?.safe !== false);
+  const lesson = useAppState((state) => state.lesson);
+  const isSafe = useAppState((state) => state.frame?.safe !== false);
   if (isSafe || lesson?.phase !== 'doing' || lesson.name === '') return undefined;
   return (
     <button type="button" className="button" onClick={() => openLesson(lesson.name, lesson.beat)}>
@@ -87,7 +87,7 @@ function Again(): JSX.Element | undefined {
 }
 
 function GoOn(): JSX.Element {
-  const words = useTakeoverWords();
+  const words = useTakeoverMessages();
   const { goOn } = useActions();
   return (
     <button type="button" className="button button-strong" onClick={goOn}>
@@ -98,11 +98,11 @@ function GoOn(): JSX.Element {
 
 /** Nothing is asked now. */
 function Waiting({ member }: { readonly member: string }): JSX.Element | undefined {
-  const words = useTakeoverWords();
-  const life = useView((state) => state.frame?.members.find(({ name }) => name === member)?.life);
-  const isPlaying = useView((state) => state.frame?.playing === true);
-  const isPast = useView((state) => state.frame?.looking === true);
-  const isOver = useView((state) => state.lesson?.phase === 'standing');
+  const words = useTakeoverMessages();
+  const life = useAppState((state) => state.frame?.members.find(({ name }) => name === member)?.life);
+  const isPlaying = useAppState((state) => state.frame?.playing === true);
+  const isPast = useAppState((state) => state.frame?.looking === true);
+  const isOver = useAppState((state) => state.lesson?.phase === 'standing');
   const isDown = life === 'dead' || life === 'crashed';
   if (isOver) return undefined;
   return <p className="takeover-waits">{isPast ? words.past : isDown ? words.down(member) : isPlaying ? words.waits : words.paused}</p>;
@@ -110,8 +110,8 @@ function Waiting({ member }: { readonly member: string }): JSX.Element | undefin
 
 export function Turn({ takeover }: { readonly takeover: TakeoverView }): JSX.Element {
   const { member, answers, last } = takeover;
-  const { isTold, grade } = useView((state) => state.game);
-  const asked = useView(askedNow);
+  const { isTold, grade } = useAppState((state) => state.game);
+  const asked = useAppState(askedNow);
   const waits = takeover.asked !== undefined;
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {

@@ -1,7 +1,7 @@
 /** The keys that a touch keyboard lacks. */
 
 import type { JSX } from 'react';
-import { useWords } from '#web/shared/hooks/playground-context.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { BarKey } from '#web/features/terminal/use-typing.ts';
 
 const KEYS: readonly (readonly [key: BarKey, text: string])[] = [
@@ -15,7 +15,7 @@ const KEYS: readonly (readonly [key: BarKey, text: string])[] = [
 
 /** A bar of them; the command line keeps the focus, so that the touch keyboard stays. */
 export function KeyBar({ onPress }: { readonly onPress: (key: BarKey) => void }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   return (
     <div className="key-bar" role="toolbar" aria-label={words.terminal.keyBar}>
       {KEYS.map(([key, text]) => (

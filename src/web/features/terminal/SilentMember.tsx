@@ -6,17 +6,17 @@
 import type { JSX } from 'react';
 import { endpointsLine } from '#web/store/command-lines.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import type { MemberView } from '#protocol/frame.ts';
 
 const answers = ({ life }: MemberView): boolean => life === 'up';
 
 export function SilentMember({ name }: { readonly name: string }): JSX.Element | undefined {
-  const words = useWords().terminal;
+  const words = useMessages().terminal;
   const { type } = useActions();
-  const busy = useView((state) => screenOf(state.terminals, name).busy);
-  const prompt = useView((state) => screenOf(state.terminals, name).prompt);
-  const members = useView((state) => state.frame?.members) ?? [];
+  const busy = useAppState((state) => screenOf(state.terminals, name).busy);
+  const prompt = useAppState((state) => screenOf(state.terminals, name).prompt);
+  const members = useAppState((state) => state.frame?.members) ?? [];
   const silent = members.find((member) => prompt === `${member.name} $`);
   if (silent === undefined || answers(silent)) return undefined;
   const other = members.find((member) => answers(member) && member.clientUrl !== '');

@@ -2,13 +2,13 @@
 
 import type { JSX } from 'react';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
-export function StandingTime({ name }: { readonly name: string }): JSX.Element | undefined {
-  const words = useWords().transport;
+export function PausedNotice({ name }: { readonly name: string }): JSX.Element | undefined {
+  const words = useMessages().transport;
   const { play } = useActions();
-  const waits = useView(({ terminals, frame }) => screenOf(terminals, name).busy && frame?.playing === false && !frame.looking);
-  const member = useView(({ takeover }) => (takeover?.asked === undefined ? undefined : takeover.member));
+  const waits = useAppState(({ terminals, frame }) => screenOf(terminals, name).busy && frame?.playing === false && !frame.looking);
+  const member = useAppState(({ takeover }) => (takeover?.asked === undefined ? undefined : takeover.member));
   if (!waits) return undefined;
   if (member !== undefined)
     return (

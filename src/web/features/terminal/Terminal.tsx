@@ -3,7 +3,7 @@
 import type { JSX, KeyboardEvent } from 'react';
 import { endpointsLine } from '#web/store/command-lines.ts';
 import { screenOf, TABS_MAX } from '#web/store/terminal/terminal-tabs.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { TerminalMenu } from '#web/features/terminal/TerminalMenu.tsx';
 import { TerminalPane } from '#web/features/terminal/TerminalPane.tsx';
 
@@ -11,10 +11,10 @@ const STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 }
 
 /** One name, or a tab for each terminal. */
 function Tabs(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { showTerminal } = useActions();
-  const tabs = useView((state) => state.terminals.tabs);
-  const active = useView((state) => state.terminals.active);
+  const tabs = useAppState((state) => state.terminals.tabs);
+  const active = useAppState((state) => state.terminals.active);
   if (tabs.length === 1) return <h2>{words.terminal.title}</h2>;
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
     const step = STEPS[event.key];
@@ -52,11 +52,11 @@ function Tabs(): JSX.Element {
 
 /** Where the terminal's etcdctl talks to: the choice is a line like any other. */
 function EndpointChoice(): JSX.Element | undefined {
-  const words = useWords();
+  const words = useMessages();
   const { type } = useActions();
-  const active = useView((state) => state.terminals.active);
-  const busy = useView((state) => screenOf(state.terminals, active).busy);
-  const members = useView((state) => state.frame?.members);
+  const active = useAppState((state) => state.terminals.active);
+  const busy = useAppState((state) => screenOf(state.terminals, active).busy);
+  const members = useAppState((state) => state.frame?.members);
   if (members === undefined || members.length < 2) return undefined;
   return (
     <select
@@ -80,10 +80,10 @@ function EndpointChoice(): JSX.Element | undefined {
 }
 
 export function Terminal(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { interrupt, openTerminal } = useActions();
-  const { tabs, active, split } = useView((state) => state.terminals);
-  const busy = useView((state) => screenOf(state.terminals, active).busy);
+  const { tabs, active, split } = useAppState((state) => state.terminals);
+  const busy = useAppState((state) => screenOf(state.terminals, active).busy);
   const shown = split ? tabs : tabs.filter((tab) => tab.name === active);
   return (
     <section className="card terminal" aria-label={words.terminal.title}>

@@ -6,8 +6,8 @@
 import { useEffect, useRef, useState, type JSX } from 'react';
 import type { TerminalLine, TerminalState } from '#web/store/terminal/terminal-history.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
-import { usePage, useWords } from '#web/shared/hooks/playground-context.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import { usePage, useMessages } from '#web/shared/hooks/playground-context.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
 /** Wall time between two announcements, ms. */
 const PAUSE = 1_500;
@@ -23,7 +23,7 @@ function linesSince({ blocks }: TerminalState, id: number): readonly TerminalLin
 }
 
 /** What is said of printed lines: all of a few, of many how many there are and the last. */
-function announcement(lines: readonly TerminalLine[], words: Catalogue): string {
+function announcement(lines: readonly TerminalLine[], words: LocaleMessages): string {
   const printed = lines.filter(({ kind, text }) => (kind === 'output' || kind === 'error') && text.trim() !== '');
   const last = printed.at(-1)?.text ?? '';
   const text = printed.map((line) => line.text).join('\n');
@@ -32,7 +32,7 @@ function announcement(lines: readonly TerminalLine[], words: Catalogue): string 
 }
 
 export function TerminalAnnouncer({ name }: { readonly name: string }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { playground } = usePage();
   const told = useRef<number | undefined>(undefined);
   const [said, setSaid] = useState({ number: 0, text: '' });

@@ -3,7 +3,7 @@
 import { useRef, useState, type JSX, type RefObject } from 'react';
 import { MAIN_TERMINAL, screenOf } from '#web/store/terminal/terminal-tabs.ts';
 import { MenuList } from '#web/shared/menu/MenuList.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 import { saveFile } from '#web/shared/save-file.ts';
 
@@ -19,10 +19,10 @@ interface Entry {
 
 /** What the menu offers for the terminal that is seen. @param chooseFile asks for a scenario file */
 function useEntries(chooseFile: () => void): readonly Entry[] {
-  const words = useWords().terminal;
+  const words = useMessages().terminal;
   const { clearTerminal, closeTerminal, splitTerminals, transcript } = useActions();
-  const { tabs, active, split } = useView((state) => state.terminals);
-  const { blocks } = useView((state) => screenOf(state.terminals, active));
+  const { tabs, active, split } = useAppState((state) => state.terminals);
+  const { blocks } = useAppState((state) => screenOf(state.terminals, active));
   const empty = blocks.length === 0;
   const several: Entry = { text: words.split, checked: split, act: () => splitTerminals(!split) };
   const at = tabs.findIndex((tab) => tab.name === active) + 1;
@@ -44,7 +44,7 @@ function Entries({
   readonly menu: RefObject<HTMLElement | null>;
   readonly onClose: (back: boolean) => void;
 }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   return (
     <MenuList className="terminal-menu" label={words.terminal.more} menu={menu} onClose={onClose}>
       {entries.map(({ text, key, checked, disabled = false, act }) => (
@@ -72,7 +72,7 @@ function Entries({
 }
 
 export function TerminalMenu(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const input = useRef<HTMLInputElement>(null);
   const menu = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);

@@ -3,11 +3,11 @@
 import { memo, useEffect, useLayoutEffect, useRef, type JSX, type RefObject } from 'react';
 import type { TerminalBlock, TerminalLine } from '#web/store/terminal/terminal-history.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { NARROW, PHONE, useMedia } from '#web/shared/hooks/use-media.ts';
 import { SilentMember } from '#web/features/terminal/SilentMember.tsx';
 import { KeyBar } from '#web/features/terminal/KeyBar.tsx';
-import { StandingTime } from '#web/features/terminal/StandingTime.tsx';
+import { PausedNotice } from '#web/features/terminal/StandingTime.tsx';
 import { TerminalAnnouncer } from '#web/features/terminal/TerminalAnnouncer.tsx';
 import { useTyping, type Typing } from '#web/features/terminal/use-typing.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
@@ -47,7 +47,7 @@ const Scrollback = memo(function Scrollback({
   readonly blocks: readonly TerminalBlock[];
   readonly label: string;
 }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   return (
     <>
       {blocks.length === 0 && <p className="tline quiet">{words.terminal.welcome}</p>}
@@ -97,10 +97,10 @@ interface PromptLineInput {
 }
 
 function PromptLine({ name, focused, label, typing, input }: PromptLineInput): JSX.Element {
-  const words = useWords();
-  const busy = useView((state) => screenOf(state.terminals, name).busy);
-  const prompt = useView((state) => (screenOf(state.terminals, name).goesOn ? '>' : screenOf(state.terminals, name).prompt));
-  const split = useView((state) => state.terminals.split);
+  const words = useMessages();
+  const busy = useAppState((state) => screenOf(state.terminals, name).busy);
+  const prompt = useAppState((state) => (screenOf(state.terminals, name).goesOn ? '>' : screenOf(state.terminals, name).prompt));
+  const split = useAppState((state) => state.terminals.split);
   useEffect(() => {
     // On a phone the focus would bring up a keyboard over what the visitor looks at.
     if (focused && !window.matchMedia(PHONE).matches) input.current?.focus({ preventScroll: true });
@@ -150,9 +150,9 @@ export function TerminalPane({
   readonly title: string | undefined;
   readonly focused: boolean;
 }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { showTerminal } = useActions();
-  const blocks = useView((state) => screenOf(state.terminals, name).blocks);
+  const blocks = useAppState((state) => screenOf(state.terminals, name).blocks);
   const scroller = useFollow(blocks);
   const input = useRef<HTMLInputElement>(null);
   const typing = useTyping(name, input);
@@ -174,7 +174,7 @@ export function TerminalPane({
       >
         <Scrollback blocks={blocks} label={named(words.terminal.output)} />
         <SilentMember name={name} />
-        <StandingTime name={name} />
+        <PausedNotice name={name} />
         <PromptLine name={name} focused={focused} label={named(words.terminal.input)} typing={typing} input={input} />
       </div>
       {narrow && focused && <KeyBar onPress={typing.press} />}

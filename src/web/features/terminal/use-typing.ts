@@ -3,7 +3,7 @@
 import { useState, type ClipboardEvent, type KeyboardEvent, type RefObject } from 'react';
 import { searchTyped } from '#web/store/terminal/terminal-history.ts';
 import { screenOf } from '#web/store/terminal/terminal-tabs.ts';
-import { useActions, usePage, useView } from '#web/shared/hooks/playground-context.ts';
+import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Looking for a typed line: what for, and how many newer ones were passed over. */
 interface Search {
@@ -47,8 +47,8 @@ function moveCaret(input: HTMLInputElement | null, by: number): void {
 export function useTyping(terminal: string, input: RefObject<HTMLInputElement | null>): Typing {
   const { type, typeAll, endInput, interrupt, clearTerminal, complete, cleanPaste } = useActions();
   const { playground } = usePage();
-  const busy = useView((state) => screenOf(state.terminals, terminal).busy);
-  const goesOn = useView((state) => screenOf(state.terminals, terminal).goesOn);
+  const busy = useAppState((state) => screenOf(state.terminals, terminal).busy);
+  const goesOn = useAppState((state) => screenOf(state.terminals, terminal).goesOn);
   const [value, setText] = useState('');
   const [back, setBack] = useState(0);
   const [search, setSearch] = useState<Search>();

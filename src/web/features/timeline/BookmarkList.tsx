@@ -2,19 +2,19 @@
 
 import type { JSX } from 'react';
 import type { BookmarkView } from '#protocol/conductor.ts';
-import { instantText } from '#web/i18n/measure.ts';
+import { formatTime } from '#web/i18n/measure.ts';
 import { NameField } from '#web/features/timeline/NameField.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { seek, renameBookmark, deleteBookmark, show } = useActions();
   return (
     <li className="branch">
       <div>
         <strong>{bookmark.name}</strong>{' '}
         <span className="quiet">
-          {instantText(bookmark.at)} s{!bookmark.here && ` · ${words.controls.bookmark.elsewhere}`}
+          {formatTime(bookmark.at)} s{!bookmark.here && ` · ${words.controls.bookmark.elsewhere}`}
         </span>
       </div>
       <div className="branch-actions">
@@ -53,8 +53,8 @@ function BookmarkRow({ bookmark }: { readonly bookmark: BookmarkView }): JSX.Ele
 }
 
 export function BookmarkList(): JSX.Element {
-  const words = useWords();
-  const bookmarks = useView((state) => state.bookmarks);
+  const words = useMessages();
+  const bookmarks = useAppState((state) => state.bookmarks);
   return (
     <>
       <h3>{words.controls.bookmark.title}</h3>

@@ -5,7 +5,7 @@ import type { BranchView } from '#protocol/conductor.ts';
 import { BookmarkList } from '#web/features/timeline/BookmarkList.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { NameField } from '#web/features/timeline/NameField.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** Branches in the order of a tree, each after what it grew from, with its depth. */
 function inTreeOrder(
@@ -20,7 +20,7 @@ function inTreeOrder(
 }
 
 function BranchRow({ branch, depth }: { readonly branch: BranchView; readonly depth: number }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { goToBranch, renameBranch, deleteBranch, showComparison } = useActions();
   const title = words.branches.name(branch.id, branch.name);
   return (
@@ -61,8 +61,8 @@ function BranchRow({ branch, depth }: { readonly branch: BranchView; readonly de
 }
 
 export function BranchesDialog(): JSX.Element {
-  const words = useWords();
-  const branches = useView((state) => state.branches);
+  const words = useMessages();
+  const branches = useAppState((state) => state.branches);
   return (
     <Dialog title={words.branches.title}>
       <p>{words.branches.explained}</p>

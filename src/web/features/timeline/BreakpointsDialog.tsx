@@ -2,16 +2,16 @@
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import type { BreakpointView } from '#protocol/breakpoint.ts';
-import { instantText } from '#web/i18n/measure.ts';
+import { formatTime } from '#web/i18n/measure.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 /** Conditions to begin with, in the language of `play until`. */
 const IDEAS = ['not leader', 'leader', 'term > 3', 'commit >= 10 on all', 'alive <= 1'] as const;
 
 function BreakpointRow({ breakpoint }: { readonly breakpoint: BreakpointView }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { removeBreakpoint, enableBreakpoint } = useActions();
   const { id, condition, enabled, hits, lastHitAt, problem } = breakpoint;
   return (
@@ -30,7 +30,7 @@ function BreakpointRow({ breakpoint }: { readonly breakpoint: BreakpointView }):
       </label>
       <span className="quiet">
         {words.views.hits(hits)}
-        {lastHitAt !== undefined && ` · ${words.views.lastHit(`${instantText(lastHitAt)} s`)}`}
+        {lastHitAt !== undefined && ` · ${words.views.lastHit(`${formatTime(lastHitAt)} s`)}`}
       </span>
       <button
         type="button"
@@ -48,9 +48,9 @@ function BreakpointRow({ breakpoint }: { readonly breakpoint: BreakpointView }):
 }
 
 export function BreakpointsDialog(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { addBreakpoint } = useActions();
-  const breakpoints = useView((state) => state.breakpoints);
+  const breakpoints = useAppState((state) => state.breakpoints);
   const [condition, setCondition] = useState('');
   const [problem, setProblem] = useState('');
   const add = (text: string): void => {

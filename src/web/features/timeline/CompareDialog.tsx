@@ -8,7 +8,7 @@ import type { BranchComparison, ComparedMember, Difference, MemberComparison, Tr
 import type { BranchView } from '#protocol/conductor.ts';
 import { branchLanes } from '#web/features/timeline/drawing/branch-lanes.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import '#web/features/timeline/compare.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
@@ -21,7 +21,7 @@ function Lanes({
   readonly pair: readonly [BranchView, BranchView];
   readonly comparison: BranchComparison;
 }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const [a, b] = pair;
   const { divergence } = comparison;
   const parting = divergence === undefined ? undefined : Math.min(divergence.a?.at ?? Infinity, divergence.b?.at ?? Infinity);
@@ -47,7 +47,7 @@ function Lanes({
 }
 
 function Event({ line }: { readonly line: TraceLine | undefined }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   if (line === undefined) return <p className="quiet">{words.compare.nothing}</p>;
   return (
     <p className="mono compare-event">
@@ -60,7 +60,7 @@ function Event({ line }: { readonly line: TraceLine | undefined }): JSX.Element 
 const ROWS = ['alive', 'role', 'term', 'commit', 'applied', 'lastIndex', 'revision'] as const;
 
 function Differences({ title, list }: { readonly title: string; readonly list: readonly Difference[] }): JSX.Element | undefined {
-  const words = useWords();
+  const words = useMessages();
   if (list.length === 0) return undefined;
   return (
     <details open={list.length <= 6}>
@@ -85,7 +85,7 @@ const isEqual = ({ a, b, entriesCount, keysCount }: MemberComparison): boolean =
   entriesCount + keysCount === 0 && ROWS.every((row) => a?.[row] === b?.[row]);
 
 function MemberPart({ compared, names }: { readonly compared: MemberComparison; readonly names: readonly [string, string] }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const text = (member: ComparedMember | undefined, row: (typeof ROWS)[number]): string => {
     if (member === undefined) return words.compare.none;
     const value = member[row];
@@ -125,7 +125,7 @@ function Found({
   readonly comparison: BranchComparison;
   readonly pair: readonly [BranchView, BranchView];
 }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { divergence, at, members } = comparison;
   const alike = members.filter(isEqual);
   const differing = members.filter((compared) => !isEqual(compared));
@@ -161,9 +161,9 @@ function Found({
 }
 
 export function CompareDialog({ branch }: { readonly branch: number }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { compareBranches } = useActions();
-  const branches = useView((state) => state.branches);
+  const branches = useAppState((state) => state.branches);
   const [comparison, setComparison] = useState<BranchComparison | 'working' | 'gone'>('working');
   const current = branches.find((each) => each.current);
   const chosen = branches.find((each) => each.id === branch);

@@ -1,12 +1,12 @@
 import { useState, type JSX } from 'react';
 import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 /** The line that the last click stood for, and what it said if it failed. */
 export function LastCommand(): JSX.Element | undefined {
-  const words = useWords();
-  const last = useView((state) => state.lastCommand);
+  const words = useMessages();
+  const last = useAppState((state) => state.lastCommand);
   const { copy } = useActions();
   const [copied, setCopied] = useState('');
   if (last === undefined) return undefined;

@@ -5,20 +5,20 @@
 
 import type { JSX } from 'react';
 import { useNow } from '#web/shared/hooks/use-now.ts';
-import { useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { LastCommand } from '#web/features/timeline/LastCommand.tsx';
 import { isPast } from '#web/features/timeline/is-past.ts';
 
 function Clock(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   return <output className="clock">{words.transport.now(useNow(true))}</output>;
 }
 
 /** What time it is, and the line of the last command; before there is one, what to do here. */
 function PresentLine(): JSX.Element {
-  const words = useWords();
-  const acted = useView((state) => state.lastCommand !== undefined);
+  const words = useMessages();
+  const acted = useAppState((state) => state.lastCommand !== undefined);
   return (
     <>
       <Clock />
@@ -35,15 +35,15 @@ function PresentLine(): JSX.Element {
 
 /** Says that it is the past that is shown, and leads back; and to the other branches, where there are some. */
 export function PastBar(): JSX.Element {
-  const words = useWords();
-  const branches = useView((state) => state.branches.length);
-  const bookmarks = useView((state) => state.bookmarks.length);
-  const breakpoints = useView((state) => state.breakpoints.length);
-  const stopped = useView((state) => state.stopped);
-  const past = useView((state) => isPast(state.frame));
-  const looking = useView((state) => state.frame?.looking ?? false);
-  const now = useView(({ frame }) => (isPast(frame) ? frame.now : 0));
-  const head = useView(({ frame }) => (isPast(frame) ? frame.head : 0));
+  const words = useMessages();
+  const branches = useAppState((state) => state.branches.length);
+  const bookmarks = useAppState((state) => state.bookmarks.length);
+  const breakpoints = useAppState((state) => state.breakpoints.length);
+  const stopped = useAppState((state) => state.stopped);
+  const past = useAppState((state) => isPast(state.frame));
+  const looking = useAppState((state) => state.frame?.looking ?? false);
+  const now = useAppState(({ frame }) => (isPast(frame) ? frame.now : 0));
+  const head = useAppState(({ frame }) => (isPast(frame) ? frame.head : 0));
   return (
     <div className="past-bar">
       {past ? (

@@ -1,12 +1,12 @@
 /** The tape: transport, pace, and the run so far. */
 
 import { useMemo, type JSX } from 'react';
-import { tapeStrip } from '#web/features/timeline/drawing/tape-strip.ts';
-import { TapeStripDrawing } from '#web/features/timeline/drawing/TapeStripDrawing.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { timelineStrip } from '#web/features/timeline/drawing/tape-strip.ts';
+import { TimelineStripDrawing } from '#web/features/timeline/drawing/TapeStripDrawing.tsx';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { PastBar } from '#web/features/timeline/PastBar.tsx';
 import { Timeline } from '#web/features/timeline/Timeline.tsx';
-import { Transport } from '#web/features/timeline/Transport.tsx';
+import { PlaybackControls } from '#web/features/timeline/Transport.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 
 /** How finely the strip follows time, µs: it moves with the axis of the tape. */
@@ -14,26 +14,26 @@ const STRIP_MICROS = 100_000;
 
 /** Bookmarks and branches below the tape, if there are any. */
 function Strip({ width }: { readonly width: number }): JSX.Element | undefined {
-  const words = useWords();
-  const branches = useView((state) => state.branches);
-  const bookmarks = useView((state) => state.bookmarks);
-  const now = useView(({ frame }) => Math.floor((frame?.now ?? 0) / STRIP_MICROS) * STRIP_MICROS);
-  const head = useView(({ frame }) => Math.floor((frame?.head ?? 0) / STRIP_MICROS) * STRIP_MICROS);
+  const words = useMessages();
+  const branches = useAppState((state) => state.branches);
+  const bookmarks = useAppState((state) => state.bookmarks);
+  const now = useAppState(({ frame }) => Math.floor((frame?.now ?? 0) / STRIP_MICROS) * STRIP_MICROS);
+  const head = useAppState(({ frame }) => Math.floor((frame?.head ?? 0) / STRIP_MICROS) * STRIP_MICROS);
   const { seek, goToBranch } = useActions();
   const strip = useMemo(
-    () => tapeStrip(branches, bookmarks, { now, head: Math.max(now, head), width }),
+    () => timelineStrip(branches, bookmarks, { now, head: Math.max(now, head), width }),
     [branches, bookmarks, now, head, width],
   );
   if (strip.height === 0) return undefined;
-  return <TapeStripDrawing strip={strip} words={words} onBookmark={seek} onBranch={goToBranch} />;
+  return <TimelineStripDrawing strip={strip} words={words} onBookmark={seek} onBranch={goToBranch} />;
 }
 
-export function TapeCard(): JSX.Element {
-  const words = useWords();
+export function TimelineCard(): JSX.Element {
+  const words = useMessages();
   const [ref, size] = useSize<HTMLDivElement>();
   return (
     <section className="card tape-card" aria-label={words.transport.title}>
-      <Transport />
+      <PlaybackControls />
       <div className="tape-area">
         <PastBar />
         <div ref={ref}>

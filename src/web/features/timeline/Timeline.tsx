@@ -2,10 +2,10 @@
 
 import { useMemo, useRef, type JSX, type KeyboardEvent, type PointerEvent } from 'react';
 import { decidedScene } from '#web/features/timeline/drawing/decided-scene.ts';
-import { TAPE_ROWS, TapeDrawing } from '#web/features/timeline/drawing/TapeDrawing.tsx';
-import { litInstants, tapeInstantAt, tapeScene } from '#web/features/timeline/drawing/tape-scene.ts';
+import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TapeDrawing.tsx';
+import { litInstants, timelineInstantAt, timelineScene } from '#web/features/timeline/drawing/tape-scene.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { pointOn } from '#web/shared/hooks/pointer-place.ts';
 import { isPast } from '#web/features/timeline/is-past.ts';
 
@@ -17,21 +17,21 @@ const PAGE_MICROS = 1_000_000;
  * is a slider over the run: dragged, or moved with the keys, it shows an instant of the past.
  */
 export function Timeline({ width }: { readonly width: number }): JSX.Element {
-  const words = useWords();
-  const tape = useView((state) => state.tape);
+  const words = useMessages();
+  const tape = useAppState((state) => state.tape);
   // Only while the past is shown: at the head of the run it would be drawn twice for each frame.
-  const recorded = useView(({ frame }) => (isPast(frame) ? frame.head : 0));
-  const isRoom = useView((state) => state.mode === 'room');
+  const recorded = useAppState(({ frame }) => (isPast(frame) ? frame.head : 0));
+  const isPresenting = useAppState((state) => state.mode === 'room');
   const { seek, step, stepBack } = useActions();
   const now = useNow(true);
   const head = Math.max(now, recorded);
-  const since = useView(({ frame }) => frame?.since ?? 0);
-  const scene = useMemo(() => tapeScene(tape, now, width, head, since), [tape, now, width, head, since]);
-  const instants = useView((state) => state.related.instants);
+  const since = useAppState(({ frame }) => frame?.since ?? 0);
+  const scene = useMemo(() => timelineScene(tape, now, width, head, since), [tape, now, width, head, since]);
+  const instants = useAppState((state) => state.related.instants);
   const lit = useMemo(() => litInstants(instants, head, now, width), [instants, now, width, head]);
-  const answer = useView((state) => state.decided?.answer);
+  const answer = useAppState((state) => state.decided?.answer);
   const decided = useMemo(
-    () => (answer?.type === 'decided' ? decidedScene(answer, { head, now, width }, TAPE_ROWS) : undefined),
+    () => (answer?.type === 'decided' ? decidedScene(answer, { head, now, width }, TIMELINE_ROWS) : undefined),
     [answer, head, now, width],
   );
   // While it is dragged the tape keeps the stretch of time that it showed when the drag began.
@@ -39,7 +39,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
   const seekAt = (event: PointerEvent<HTMLDivElement>): void => {
     const at = drag.current;
     if (at === undefined) return;
-    seek(tapeInstantAt(pointOn(event, event.currentTarget).x, at.head, at.now, width));
+    seek(timelineInstantAt(pointOn(event, event.currentTarget).x, at.head, at.now, width));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
@@ -55,7 +55,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
     };
     const chosen = act[event.key];
     // A presenter's clicker sends them, and steps wherever the focus is.
-    if (chosen === undefined || (isRoom && event.key.startsWith('Page'))) return;
+    if (chosen === undefined || (isPresenting && event.key.startsWith('Page'))) return;
     event.preventDefault();
     chosen();
   };
@@ -84,7 +84,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
         drag.current = undefined;
       }}
     >
-      <TapeDrawing scene={scene} words={words} time={words.transport.now(now)} lit={lit} decided={decided} />
+      <TimelineDrawing scene={scene} words={words} time={words.transport.now(now)} lit={lit} decided={decided} />
     </div>
   );
 }

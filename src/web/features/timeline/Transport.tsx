@@ -1,26 +1,26 @@
 /** How time goes: steps, run and pause, and the pace. */
 
 import type { JSX } from 'react';
-import type { Pace } from '#protocol/frame.ts';
+import type { PlaybackSpeed } from '#protocol/frame.ts';
 import { STEP_CHOICES } from '#web/store/saved/preferences.ts';
 import { stepOf } from '#web/store/state.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { RATES } from '#web/shared/commands/page-commands.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
-const paceValue = (pace: Pace): string => (pace.type === 'fixed' ? String(pace.rate) : pace.type);
+const speedValue = (pace: PlaybackSpeed): string => (pace.type === 'fixed' ? String(pace.rate) : pace.type);
 
-function paceOf(value: string): Pace {
+function speedOf(value: string): PlaybackSpeed {
   if (value === 'adaptive' || value === 'fastest') return { type: value };
   return { type: 'fixed', rate: Number(value) };
 }
 
 function Buttons(): JSX.Element {
-  const words = useWords();
-  const playing = useView((state) => state.frame?.playing ?? false);
-  const ready = useView((state) => state.frame !== undefined);
-  const step = useView(stepOf);
-  const room = useView((state) => state.mode === 'room');
+  const words = useMessages();
+  const playing = useAppState((state) => state.frame?.playing ?? false);
+  const ready = useAppState((state) => state.frame !== undefined);
+  const step = useAppState(stepOf);
+  const room = useAppState((state) => state.mode === 'room');
   const { prefer } = useActions();
   return (
     <div className="transport-buttons">
@@ -63,11 +63,11 @@ function Buttons(): JSX.Element {
   );
 }
 
-function PaceChoice(): JSX.Element {
-  const words = useWords();
-  const pace = useView((state) => state.frame?.pace);
-  const { setPace } = useActions();
-  const value = paceValue(pace ?? { type: 'adaptive' });
+function SpeedChoice(): JSX.Element {
+  const words = useMessages();
+  const pace = useAppState((state) => state.frame?.pace);
+  const { setSpeed } = useActions();
+  const value = speedValue(pace ?? { type: 'adaptive' });
   const known = value === 'adaptive' || value === 'fastest' || RATES.some((rate) => String(rate) === value);
   return (
     <label className="pace">
@@ -77,7 +77,7 @@ function PaceChoice(): JSX.Element {
         aria-label={words.transport.pace}
         value={value}
         onChange={(event) => {
-          setPace(paceOf(event.target.value));
+          setSpeed(speedOf(event.target.value));
         }}
       >
         <option value="adaptive">{words.transport.adaptive}</option>
@@ -93,11 +93,11 @@ function PaceChoice(): JSX.Element {
   );
 }
 
-export function Transport(): JSX.Element {
+export function PlaybackControls(): JSX.Element {
   return (
     <div className="transport">
       <Buttons />
-      <PaceChoice />
+      <SpeedChoice />
     </div>
   );
 }

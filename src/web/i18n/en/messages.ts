@@ -2,7 +2,7 @@
 
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Notice } from '#protocol/conductor.ts';
-import type { MemberLife, MemberRole, MessageView, PeerProgress } from '#protocol/frame.ts';
+import type { ProcessStatus, MemberRole, MessageView, PeerProgress } from '#protocol/frame.ts';
 import { englishFact, englishList } from '#web/i18n/en/cluster/facts.ts';
 import { englishHints } from '#web/i18n/en/page/hints.ts';
 import { englishLesson } from '#web/i18n/en/learning/lesson.ts';
@@ -18,9 +18,9 @@ import { englishGlossary } from '#web/i18n/en/learning/glossary.ts';
 import { englishHeadline } from '#web/i18n/en/page/headline.ts';
 import { englishTold } from '#web/i18n/en/cluster/told.ts';
 import type { FactSentence } from '#web/i18n/fact-sentence.ts';
-import { durationText, instantText } from '#web/i18n/measure.ts';
-import type { Phrase } from '#web/i18n/phrase.ts';
-import type { Situation } from '#web/i18n/situation.ts';
+import { durationText, formatTime } from '#web/i18n/measure.ts';
+import type { RichText } from '#web/i18n/phrase.ts';
+import type { ClusterSummary } from '#web/i18n/situation.ts';
 
 const ROLES: Readonly<Record<MemberRole, string>> = {
   follower: 'follower',
@@ -29,7 +29,7 @@ const ROLES: Readonly<Record<MemberRole, string>> = {
   leader: 'leader',
 };
 
-const LIVES: Readonly<Record<MemberLife, string>> = { up: 'up', frozen: 'frozen', dead: 'down', crashed: 'crashed' };
+const LIVES: Readonly<Record<ProcessStatus, string>> = { up: 'up', frozen: 'frozen', dead: 'down', crashed: 'crashed' };
 
 const KINDS: Readonly<Record<MessageView['kind'], string>> = {
   append: 'append',
@@ -76,7 +76,7 @@ export const english = {
   run: (nodes: number, seed: number): string => `${nodes === 1 ? '1 member' : `${nodes} members`} · seed ${seed} · `,
   release: (profile: string): string => `etcd ${profile}`,
   otherRelease: 'New cluster with another etcd version',
-  headline: (situation: Situation): Phrase => englishHeadline(situation),
+  headline: (situation: ClusterSummary): RichText => englishHeadline(situation),
   fact: (item: FeedItem): FactSentence => englishFact(item),
   list: (names: readonly string[]): string => englishList(names),
   /** Names beside each other, such as in a table. */
@@ -193,7 +193,7 @@ export const english = {
     adaptive: 'automatic',
     fastest: 'as fast as possible',
     rate: (rate: number): string => (rate >= 1 ? `${rate}×` : `1/${Math.round(1 / rate)}×`),
-    now: (micros: number): string => `${instantText(micros)} s`,
+    now: (micros: number): string => `${formatTime(micros)} s`,
     timeline: 'Timeline',
     term: (term: number): string => `term ${term}`,
     leads: (term: number, leader: string): string => `term ${term}, ${leader} leads`,
@@ -219,14 +219,14 @@ export const english = {
     forgotten: 'history starts here',
     forgottenExplained: 'Only the recent part of a long run is kept in memory. A saved run or a link still has all of it.',
     scrubHint: 'Drag to go back in time',
-    past: (now: number, head: number): string => `The past: ${instantText(now)} s of ${instantText(head)} s.`,
+    past: (now: number, head: number): string => `The past: ${formatTime(now)} s of ${formatTime(head)} s.`,
     pastHint: 'Run to replay it, or change something to start a branch.',
     present: 'Back to the present',
   },
   spaceTime: {
     title: 'Space-time diagram',
     time: 'Space-time',
-    label: (from: number, to: number): string => `Space-time diagram from ${instantText(from)} s to ${instantText(to)} s`,
+    label: (from: number, to: number): string => `Space-time diagram from ${formatTime(from)} s to ${formatTime(to)} s`,
     zoomIn: 'Zoom in',
     zoomOut: 'Zoom out',
     quiet: (micros: number): string => durationText(micros),
@@ -234,7 +234,7 @@ export const english = {
     /** What a member was for a while. */
     stood: (role: string, term: string): string => `${role}, ${term}`,
     flight: (kind: string, from: string, to: string, sent: number, ended: number | undefined, label: string): string =>
-      `${kind}${label === '' ? '' : ` (${label})`} from ${from} to ${to}, ${instantText(sent)} s${ended === undefined ? '' : ` to ${instantText(ended)} s`}`,
+      `${kind}${label === '' ? '' : ` (${label})`} from ${from} to ${to}, ${formatTime(sent)} s${ended === undefined ? '' : ` to ${formatTime(ended)} s`}`,
   },
   files: englishFiles,
   history: englishHistory,
@@ -248,7 +248,7 @@ export const english = {
     open: (count: number): string => (count === 1 ? '1 branch' : `${count} branches`),
     explained: 'Changing anything in the past starts a new branch. The run as it was is kept.',
     name: (id: number, name: string): string => (name === '' ? `Branch ${id}` : name),
-    span: (forkedAt: number, head: number): string => `from ${instantText(forkedAt)} s to ${instantText(head)} s`,
+    span: (forkedAt: number, head: number): string => `from ${formatTime(forkedAt)} s to ${formatTime(head)} s`,
     here: 'you are here',
     go: 'Go there',
     rename: 'Name',
@@ -389,7 +389,7 @@ export const english = {
         case 'second-tab':
           return RESULTS[notice.type];
         case 'restored':
-          return `You are back where you were, at ${instantText(notice.now)} s.${notice.older === undefined ? '' : ` ${OLDER[notice.older]}`}`;
+          return `You are back where you were, at ${formatTime(notice.now)} s.${notice.older === undefined ? '' : ` ${OLDER[notice.older]}`}`;
         case 'stored-run-broken':
           return `The stored run cannot be read: ${notice.detail}`;
         case 'bad-link':
@@ -399,14 +399,14 @@ export const english = {
           return `This link was made by version ${notice.made} of the engine, and this page has version ${notice.present}: its commands are played, but the run may come out differently.`;
         case 'trace-compared':
           return notice.same
-            ? `The run was made by version ${notice.made} of the engine, and its trace up to ${instantText(notice.at)} s is still the same.`
-            : `The run comes out differently here than where it was made (engine version ${notice.made}): its trace up to ${instantText(notice.at)} s differs.`;
+            ? `The run was made by version ${notice.made} of the engine, and its trace up to ${formatTime(notice.at)} s is still the same.`
+            : `The run comes out differently here than where it was made (engine version ${notice.made}): its trace up to ${formatTime(notice.at)} s differs.`;
         case 'past-forgotten':
-          return `Only the recent part of a long run is kept in memory: ${instantText(notice.since)} s is now the earliest moment that you can go back to. A saved run or a link still has all of it.`;
+          return `Only the recent part of a long run is kept in memory: ${formatTime(notice.since)} s is now the earliest moment that you can go back to. A saved run or a link still has all of it.`;
         case 'older-past':
           return notice.isLost
-            ? `An earlier version of this page played the run up to ${instantText(notice.since)} s, and this one would play it differently: that is now the earliest moment that you can go back to.`
-            : `An earlier version of this page played the run up to ${instantText(notice.since)} s. Still checking whether this one can show what came before: try again in a moment.`;
+            ? `An earlier version of this page played the run up to ${formatTime(notice.since)} s, and this one would play it differently: that is now the earliest moment that you can go back to.`
+            : `An earlier version of this page played the run up to ${formatTime(notice.since)} s. Still checking whether this one can show what came before: try again in a moment.`;
         case 'branched':
           return notice.pending === 0
             ? `You changed the past, so this is a new branch. The run as it was is kept as branch ${notice.left}.`
@@ -467,4 +467,4 @@ export const english = {
   },
 };
 
-export type Catalogue = typeof english;
+export type LocaleMessages = typeof english;

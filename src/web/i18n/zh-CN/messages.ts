@@ -14,9 +14,9 @@ import { chineseCompare } from '#web/i18n/zh-CN/page/compare.ts';
 import { chineseFiles } from '#web/i18n/zh-CN/page/files.ts';
 import { chineseHistory } from '#web/i18n/zh-CN/learning/history.ts';
 import { chineseShare } from '#web/i18n/zh-CN/page/share.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { chineseSpace } from '#web/i18n/fact-sentence.ts';
-import { durationText, instantText } from '#web/i18n/measure.ts';
+import { durationText, formatTime } from '#web/i18n/measure.ts';
 
 /** 运行回来了，此前由引擎的另一版本执行。 */
 const OLDER = {
@@ -29,7 +29,7 @@ const RESULTS = {
   'second-tab': '另一个标签页正在使用保存的集群。本页另有一个集群，不会保存。',
 } as const;
 
-export const chinese: Catalogue = {
+export const chinese: LocaleMessages = {
   name: 'etcd playground',
   languageName: '简体中文',
   you: '你',
@@ -171,7 +171,7 @@ export const chinese: Catalogue = {
     adaptive: '自动',
     fastest: '尽可能快',
     rate: (rate) => (rate >= 1 ? `${rate}×` : `1/${Math.round(1 / rate)}×`),
-    now: (micros) => `${instantText(micros)} s`,
+    now: (micros) => `${formatTime(micros)} s`,
     timeline: '时间线',
     term: (term) => `任期 ${term}`,
     leads: (term, leader) => `任期 ${term}，${leader} 领导`,
@@ -196,21 +196,21 @@ export const chinese: Catalogue = {
     forgotten: '历史从这里开始',
     forgottenExplained: '运行很长时，内存中只保留最近的一段。保存的运行或链接仍包含全部内容。',
     scrubHint: '拖动可回到过去',
-    past: (now, head) => `过去：${instantText(now)} s / ${instantText(head)} s。`,
+    past: (now, head) => `过去：${formatTime(now)} s / ${formatTime(head)} s。`,
     pastHint: '点“运行”可重演；做任何改动都会新建分支。',
     present: '回到现在',
   },
   spaceTime: {
     title: '时空图',
     time: '时空图',
-    label: (from, to) => `时空图，从 ${instantText(from)} s 到 ${instantText(to)} s`,
+    label: (from, to) => `时空图，从 ${formatTime(from)} s 到 ${formatTime(to)} s`,
     zoomIn: '放大',
     zoomOut: '缩小',
     quiet: (micros) => durationText(micros),
     applied: (index) => `已应用到 ${index}`,
     stood: (role, term) => `${role}，${term}`,
     flight: (kind, from, to, sent, ended, label) =>
-      `${kind}${label === '' ? '' : `（${label}）`}，${from} → ${to}，${instantText(sent)} s${ended === undefined ? '' : ` 到 ${instantText(ended)} s`}`,
+      `${kind}${label === '' ? '' : `（${label}）`}，${from} → ${to}，${formatTime(sent)} s${ended === undefined ? '' : ` 到 ${formatTime(ended)} s`}`,
   },
   files: chineseFiles,
   history: chineseHistory,
@@ -224,7 +224,7 @@ export const chinese: Catalogue = {
     open: (count) => `${count} 个分支`,
     explained: '在过去做任何改动都会新建分支，原来的运行会保留。',
     name: (id, name) => (name === '' ? `分支 ${id}` : name),
-    span: (forkedAt, head) => `从 ${instantText(forkedAt)} s 到 ${instantText(head)} s`,
+    span: (forkedAt, head) => `从 ${formatTime(forkedAt)} s 到 ${formatTime(head)} s`,
     here: '你在这里',
     go: '前往',
     rename: '名称',
@@ -365,7 +365,7 @@ export const chinese: Catalogue = {
         case 'second-tab':
           return RESULTS[notice.type];
         case 'restored':
-          return `已回到原来的时刻，${instantText(notice.now)} s。${notice.older === undefined ? '' : OLDER[notice.older]}`;
+          return `已回到原来的时刻，${formatTime(notice.now)} s。${notice.older === undefined ? '' : OLDER[notice.older]}`;
         case 'stored-run-broken':
           return `无法读取保存的运行：${notice.detail}`;
         case 'bad-link':
@@ -375,14 +375,14 @@ export const chinese: Catalogue = {
           return `此链接由引擎版本 ${notice.made} 生成，而本页为版本 ${notice.present}：其中的命令会照常执行，但结果可能不同。`;
         case 'trace-compared':
           return notice.same
-            ? `此运行由引擎版本 ${notice.made} 生成，其截至 ${instantText(notice.at)} s 的轨迹仍然相同。`
-            : `此运行在这里的结果与生成时（引擎版本 ${notice.made}）不同：其截至 ${instantText(notice.at)} s 的轨迹已不一样。`;
+            ? `此运行由引擎版本 ${notice.made} 生成，其截至 ${formatTime(notice.at)} s 的轨迹仍然相同。`
+            : `此运行在这里的结果与生成时（引擎版本 ${notice.made}）不同：其截至 ${formatTime(notice.at)} s 的轨迹已不一样。`;
         case 'past-forgotten':
-          return `内存中只保留最近的一段，现在最早只能回到 ${instantText(notice.since)} s。保存的运行文件或链接仍包含从头开始的全部内容。`;
+          return `内存中只保留最近的一段，现在最早只能回到 ${formatTime(notice.since)} s。保存的运行文件或链接仍包含从头开始的全部内容。`;
         case 'older-past':
           return notice.isLost
-            ? `此运行在 ${instantText(notice.since)} s 之前由本页的较早版本执行，而当前版本的结果会不同：现在最早只能回到这一时刻。`
-            : `此运行在 ${instantText(notice.since)} s 之前由本页的较早版本执行。正在检查当前版本能否显示更早的时刻，请稍后再试。`;
+            ? `此运行在 ${formatTime(notice.since)} s 之前由本页的较早版本执行，而当前版本的结果会不同：现在最早只能回到这一时刻。`
+            : `此运行在 ${formatTime(notice.since)} s 之前由本页的较早版本执行。正在检查当前版本能否显示更早的时刻，请稍后再试。`;
         case 'branched':
           return notice.pending === 0
             ? `你改变了过去，因此新建了分支。原来的运行保留为分支 ${notice.left}。`

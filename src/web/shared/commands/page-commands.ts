@@ -4,19 +4,19 @@
  */
 
 import type { Playground } from '#web/store/playground.ts';
-import type { RailTab } from '#web/store/saved/preferences.ts';
+import type { SidePanelTab } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { MemberVerb } from '#web/store/actions/tools.ts';
 import { selectedMember } from '#protocol/selection.ts';
-import type { Pace } from '#protocol/frame.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { PlaybackSpeed } from '#protocol/frame.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { NARROW } from '#web/shared/hooks/use-media.ts';
 import { togglePanel, type Panel } from '#web/shared/commands/panels.ts';
 import { wordsOf } from '#web/shared/hooks/playground-context.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { placeOfMenu } from '#web/shared/hooks/pointer-place.ts';
 
-export type PageCommand = keyof Catalogue['controls']['commands'];
+export type PageCommand = keyof LocaleMessages['controls']['commands'];
 
 interface Declared {
   /** As it is printed. */
@@ -31,22 +31,22 @@ interface Declared {
 export const RATES = [1 / 1000, 1 / 200, 1 / 50, 1 / 10, 1 / 2, 1, 2, 10] as const;
 
 /** A pace slower or faster than the present one, among the fixed ones. */
-function otherPace(pace: Pace | undefined, step: 1 | -1): Pace {
+function otherSpeed(pace: PlaybackSpeed | undefined, step: 1 | -1): PlaybackSpeed {
   if (pace?.type === 'fastest') return step < 0 ? { type: 'fixed', rate: RATES.at(-1) ?? 1 } : pace;
   const rate = pace?.type === 'fixed' ? pace.rate : 1 / 50;
   const next = step > 0 ? RATES.find((each) => each > rate) : RATES.findLast((each) => each < rate);
   return next === undefined ? (step > 0 ? { type: 'fastest' } : { type: 'fixed', rate: RATES[0] }) : { type: 'fixed', rate: next };
 }
 
-const changePace = (key: string, step: 1 | -1): Declared => ({
+const changeSpeed = (key: string, step: 1 | -1): Declared => ({
   key,
-  run: ({ store, actions }) => actions.setPace(otherPace(store.getState().frame?.pace, step)),
+  run: ({ store, actions }) => actions.setSpeed(otherSpeed(store.getState().frame?.pace, step)),
 });
 const dialog = (name: NonNullable<PlaygroundState['dialog']>, key?: string): Declared => ({
   key,
   run: ({ actions }) => actions.show(name),
 });
-const tab = (railTab: RailTab): Declared => ({ run: ({ actions }) => actions.prefer({ rail: true, railTab }) });
+const tab = (railTab: SidePanelTab): Declared => ({ run: ({ actions }) => actions.prefer({ rail: true, railTab }) });
 const panel = (name: Panel, key: string): Declared => ({ key, run: (playground) => togglePanel(playground, name) });
 const several = ({ frame }: PlaygroundState): boolean => (frame?.members.length ?? 0) > 1;
 
@@ -79,9 +79,9 @@ export const COMMANDS: Readonly<Record<PageCommand, Declared>> = {
   stepBack: { key: ',', run: ({ actions }) => actions.stepBack() },
   present: { key: 'End', run: ({ store, actions }) => actions.seek(store.getState().frame?.head ?? 0) },
   start: { key: 'Home', run: ({ actions }) => actions.seek(0) },
-  slower: changePace('[', -1),
-  faster: changePace(']', 1),
-  automatic: { key: '\\', run: ({ actions }) => actions.setPace({ type: 'adaptive' }) },
+  slower: changeSpeed('[', -1),
+  faster: changeSpeed(']', 1),
+  automatic: { key: '\\', run: ({ actions }) => actions.setSpeed({ type: 'adaptive' }) },
   bookmark: {
     key: 'b',
     run: ({ store, actions }) => {

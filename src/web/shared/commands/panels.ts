@@ -19,7 +19,7 @@ function bringIntoView(panel: Panel, narrow: boolean): void {
 }
 
 /** Where the page was scrolled to a panel, what was just done to the cluster is seen. */
-export function bringStageIntoView(): void {
+export function bringClusterViewIntoView(): void {
   document.querySelector('.stage-card')?.scrollIntoView({ block: 'nearest' });
 }
 

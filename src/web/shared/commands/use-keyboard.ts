@@ -67,7 +67,7 @@ function act(key: string, playground: Playground): boolean {
   }
   if (key === 'Enter') {
     if (state.choosing === undefined) {
-      if (lesson?.phase === 'standing') actions.nextBeat();
+      if (lesson?.phase === 'standing') actions.nextStep();
       if (lesson?.phase === 'asking' && state.mode === 'room') actions.revealAnswer();
       return lesson !== undefined;
     }

@@ -1,6 +1,6 @@
 import { useEffect, useRef, type JSX, type ReactNode } from 'react';
 import { FailureMessage } from '#web/shared/components/ErrorBoundary.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { PHONE } from '#web/shared/hooks/use-media.ts';
 
 const FIRST_FIELD = 'form :is(input:checked, input:not([type=radio]))';
@@ -16,10 +16,10 @@ interface DialogProps {
 }
 
 export function Dialog({ title, isTall = false, isWide = false, children }: DialogProps): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const { show } = useActions();
   // The page's own notice is out of reach behind a modal dialog.
-  const loadFailed = useView((state) => state.loadFailed);
+  const loadFailed = useAppState((state) => state.loadFailed);
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     ref.current?.showModal();

@@ -2,11 +2,11 @@
 
 import { Component, Suspense, type JSX, type ReactNode } from 'react';
 import { isLoadFailure } from '#web/store/load-failure.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
-import { useWords } from '#web/shared/hooks/playground-context.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 interface FailureProps {
-  readonly words: Catalogue['failedPart'];
+  readonly words: LocaleMessages['failedPart'];
   /** Undefined if a file failed to load: browsers do not retry an import, and a new deployment may have removed it. */
   readonly retry?: (() => void) | undefined;
   readonly className?: string | undefined;
@@ -29,7 +29,7 @@ export function FailureMessage({ words, retry, className = '' }: FailureProps): 
 }
 
 function Failure(props: Omit<FailureProps, 'words'>): JSX.Element {
-  return <FailureMessage words={useWords().failedPart} {...props} />;
+  return <FailureMessage words={useMessages().failedPart} {...props} />;
 }
 
 interface BoundaryProps {

@@ -9,7 +9,7 @@ interface FactsProps {
   readonly children?: ReactNode;
 }
 
-export function Facts({ facts, tight = false, children }: FactsProps): JSX.Element {
+export function DescriptionList({ facts, tight = false, children }: FactsProps): JSX.Element {
   return (
     <dl className={tight ? 'facts facts-tight' : 'facts'}>
       {children}

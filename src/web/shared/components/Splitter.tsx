@@ -5,7 +5,7 @@
 
 import { useRef, useState, type JSX, type KeyboardEvent, type PointerEvent } from 'react';
 import type { PanelSizes } from '#web/store/saved/preferences.ts';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 const KEY_STEP = 24;
 
@@ -21,7 +21,7 @@ interface SplitterProps {
 
 export function Splitter({ panel, label, axis, least, most, measure }: SplitterProps): JSX.Element {
   const { prefer } = useActions();
-  const sizes = useView((state) => state.preferences.sizes);
+  const sizes = useAppState((state) => state.preferences.sizes);
   const drag = useRef<{ readonly at: number; readonly size: number } | undefined>(undefined);
   /** What a screen reader is told. */
   const [told, setTold] = useState({ now: sizes[panel], most: sizes[panel] });

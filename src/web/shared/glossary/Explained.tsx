@@ -1,11 +1,11 @@
 import type { JSX } from 'react';
 import { glossaryParts } from '#web/i18n/glossary.ts';
-import { useWords } from '#web/shared/hooks/playground-context.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Unbroken } from '#web/shared/components/Unbroken.tsx';
 
 /** A text in which the words of the glossary say what they mean, on hover, focus or tap. */
 export function Explained({ text }: { readonly text: string }): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   return (
     <>
       {glossaryParts(text, words.glossary.of).map(({ text: part, id }, at) =>

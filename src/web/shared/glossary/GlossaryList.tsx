@@ -1,10 +1,10 @@
 import type { JSX } from 'react';
 import { GLOSSARY_IDS } from '#web/i18n/glossary.ts';
-import { useWords } from '#web/shared/hooks/playground-context.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 
 /** All words with what they mean. */
 export function GlossaryList(): JSX.Element {
-  const { glossary } = useWords();
+  const { glossary } = useMessages();
   return (
     <dl className="glossary" aria-label={glossary.title}>
       {GLOSSARY_IDS.map((id) => (

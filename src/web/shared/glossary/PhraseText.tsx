@@ -1,10 +1,10 @@
 import type { JSX } from 'react';
 import { Explained } from '#web/shared/glossary/Explained.tsx';
 import { Unbroken } from '#web/shared/components/Unbroken.tsx';
-import type { Phrase } from '#web/i18n/phrase.ts';
+import type { RichText } from '#web/i18n/phrase.ts';
 
 /** A phrase with its emphasis. */
-export function PhraseText({ phrase }: { readonly phrase: Phrase }): JSX.Element {
+export function RichTextView({ phrase }: { readonly phrase: RichText }): JSX.Element {
   return (
     <>
       {phrase.map((part, at) =>

@@ -5,7 +5,7 @@
 
 import { useEffect, useRef, useState, type JSX } from 'react';
 import { GLOSSARY_IDS, type GlossaryId } from '#web/i18n/glossary.ts';
-import { useWords } from '#web/shared/hooks/playground-context.ts';
+import { useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
 
 interface Shown {
@@ -36,7 +36,7 @@ function wordAt(target: EventTarget | null): Shown | undefined {
 }
 
 export function WordCard(): JSX.Element {
-  const words = useWords();
+  const words = useMessages();
   const [shown, setShown] = useState<Shown>();
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {

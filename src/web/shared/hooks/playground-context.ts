@@ -2,9 +2,9 @@
 
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
-import { present } from '#base/assert.ts';
+import { assertDefined } from '#base/assert.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
-import { english, type Catalogue } from '#web/i18n/en/messages.ts';
+import { english, type LocaleMessages } from '#web/i18n/en/messages.ts';
 import type { Language } from '#web/store/saved/preferences.ts';
 import type { Actions } from '#web/store/actions/actions.ts';
 import type { Playground } from '#web/store/playground.ts';
@@ -20,11 +20,11 @@ export interface PageContext {
 export const PlaygroundContext = createContext<PageContext | undefined>(undefined);
 
 export function usePage(): PageContext {
-  return present(use(PlaygroundContext), 'the page context above this component');
+  return assertDefined(use(PlaygroundContext), 'the page context above this component');
 }
 
 /** A part of the state; the component draws again when that part changes. */
-export function useView<T>(selector: (state: PlaygroundState) => T): T {
+export function useAppState<T>(selector: (state: PlaygroundState) => T): T {
   return useStore(usePage().playground.store, selector);
 }
 
@@ -33,10 +33,10 @@ export function useActions(): Actions {
 }
 
 /** The catalogue of a language. */
-export function wordsOf(language: Language): Catalogue {
+export function wordsOf(language: Language): LocaleMessages {
   return language === 'zh' ? chinese : english;
 }
 
-export function useWords(): Catalogue {
-  return wordsOf(useView((state) => state.language));
+export function useMessages(): LocaleMessages {
+  return wordsOf(useAppState((state) => state.language));
 }

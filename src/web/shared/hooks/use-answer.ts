@@ -7,7 +7,7 @@ import { useEffect, useState } from 'react';
 import type { Frame } from '#protocol/frame.ts';
 import { keepUnchanged } from '#web/store/structural-share.ts';
 import { newestQuestion } from '#web/shared/hooks/newest-question.ts';
-import { useView } from '#web/shared/hooks/playground-context.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Wall ms between two questions about the same. */
 const AGAIN_MILLIS = 350;
@@ -30,7 +30,7 @@ interface Question<T> {
  * @returns the newest answer to this key; undefined until there is one
  */
 export function useAnswer<T>(key: string | undefined, ask: () => Promise<T>): T | undefined {
-  const frame = useView((state) => state.frame);
+  const frame = useAppState((state) => state.frame);
   const [known, setKnown] = useState<Answered<T>>();
   const [setQuestion] = useState(() =>
     newestQuestion<Question<T>>({

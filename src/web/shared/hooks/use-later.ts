@@ -4,7 +4,7 @@
  */
 
 import { useDeferredValue } from 'react';
-import { useView } from '#web/shared/hooks/playground-context.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /**
  * The value as it is while time runs; while it stands, as soon as nothing more urgent is to be drawn. A newer value
@@ -12,7 +12,7 @@ import { useView } from '#web/shared/hooks/playground-context.ts';
  * deferred drawing no time.
  */
 export function useLater<T extends object>(value: T): T {
-  const stands = useView((state) => state.frame?.playing !== true);
+  const stands = useAppState((state) => state.frame?.playing !== true);
   const later = useDeferredValue(stands ? value : undefined);
   return stands ? (later ?? value) : value;
 }

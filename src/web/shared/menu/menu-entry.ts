@@ -3,7 +3,7 @@
 import type { Selection } from '#protocol/selection.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { MenuTarget } from '#web/store/state.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { COMMANDS, runCommand, type PageCommand } from '#web/shared/commands/page-commands.ts';
 
 interface Named {
@@ -28,7 +28,7 @@ export const say = (id: string, text: string, line: string, key?: string): LineE
 export const more = (id: string, text: string, menu: MenuTarget): MenuEntry => ({ id, text, menu });
 
 /** A command of the page. */
-export const command = (id: PageCommand, words: Catalogue): MenuEntry => ({
+export const command = (id: PageCommand, words: LocaleMessages): MenuEntry => ({
   id,
   text: words.controls.commands[id],
   key: COMMANDS[id].key,
@@ -36,7 +36,7 @@ export const command = (id: PageCommand, words: Catalogue): MenuEntry => ({
 });
 
 /** Asks why. */
-export const why = (selection: Selection, words: Catalogue): MenuEntry => ({
+export const why = (selection: Selection, words: LocaleMessages): MenuEntry => ({
   id: 'why',
   text: words.controls.entries.why,
   run: ({ actions }) => actions.explain(selection),

@@ -11,9 +11,9 @@ import { runActions } from '#web/store/actions/run-actions.ts';
 import { takeoverActions } from '#web/store/actions/takeover-actions.ts';
 import { terminalActions } from '#web/store/actions/terminal-actions.ts';
 import { timeActions } from '#web/store/actions/time-actions.ts';
-import type { Tools } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/tools.ts';
 
-export const createActions = (tools: Tools) => ({
+export const createActions = (tools: ActionContext) => ({
   ...runActions(tools),
   ...timeActions(tools),
   ...clusterActions(tools),

@@ -1,11 +1,11 @@
 /** Actions on members, the network and new clusters, and on what is selected of them. */
 
-import type { Tools, MemberVerb } from '#web/store/actions/tools.ts';
+import type { ActionContext, MemberVerb } from '#web/store/actions/tools.ts';
 import { memberLine, newLine, partitionLine, type NewClusterInput } from '#web/store/command-lines.ts';
 import { isSameSelection, selectedMember, type Selection } from '#protocol/selection.ts';
 import { asksFor } from '#web/store/actions/lesson-actions.ts';
 
-export function clusterActions({ env, send, store, click, prefer }: Tools) {
+export function clusterActions({ env, send, store, click, prefer }: ActionContext) {
   const names = (): readonly string[] => store.getState().frame?.members.map((member) => member.name) ?? [];
   return {
     /** A click's line, or several one after another: shown, echoed and sent. */
@@ -17,7 +17,8 @@ export function clusterActions({ env, send, store, click, prefer }: Tools) {
       click(memberLine(verb, member));
     },
     select: (selected: Selection | undefined) => {
-      if (selected?.type === 'entry' && asksFor(store.getState()) === 'entry') return send(env.conductor.answerLesson(`${selected.index}`));
+      if (selected?.type === 'entry' && asksFor(store.getState()) === 'entry')
+        return send(env.controller.answerLesson(`${selected.index}`));
       store.setState({ selected });
     },
     /** The pointer or the focus rests on it, or on nothing. */
@@ -31,7 +32,7 @@ export function clusterActions({ env, send, store, click, prefer }: Tools) {
     },
     /** A click on a member: chooses its side while sides are chosen, else selects it. */
     pick: (member: string) => {
-      if (asksFor(store.getState()) === 'member') return send(env.conductor.answerLesson(member));
+      if (asksFor(store.getState()) === 'member') return send(env.controller.answerLesson(member));
       const { choosing, selected } = store.getState();
       if (choosing === undefined)
         store.setState({ selected: selectedMember(selected) === member ? undefined : { type: 'member', name: member } });

@@ -1,26 +1,26 @@
 /** Actions of the data views: which is open, the lines that they run, and where they read from. */
 
 import type { AnswerTo, DataQuery, DataSource } from '#protocol/data/data.ts';
-import type { Conductor } from '#protocol/conductor.ts';
-import type { Tools } from '#web/store/actions/tools.ts';
+import type { SimController } from '#protocol/conductor.ts';
+import type { ActionContext } from '#web/store/actions/tools.ts';
 import { withRun, type DataState } from '#web/store/data-state.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { withEntered } from '#web/store/terminal/terminal-history.ts';
 import { withClick, withNewTab, withScreen } from '#web/store/terminal/terminal-tabs.ts';
 
 /** The cluster in this tab: it can be broken, and it hides nothing. */
-export function simulatedSource(conductor: Pick<Conductor, 'data'>): DataSource {
+export function simulatedSource(controller: Pick<SimController, 'data'>): DataSource {
   return {
     flags: { faults: true, internals: true, writes: true, shell: true },
     ask: async <Q extends DataQuery>(query: Q): Promise<AnswerTo<Q>> => {
-      const answer = await conductor.data(query);
+      const answer = await controller.data(query);
       if (answer.type !== query.type) throw new Error(`asked for ${query.type}, got ${answer.type}`);
       return answer as AnswerTo<Q>; // an answer has the type of its query: checked on the line above
     },
   };
 }
 
-export function dataActions({ env, store, send, prefer }: Tools) {
+export function dataActions({ env, store, send, prefer }: ActionContext) {
   const change = (next: (data: DataState) => DataState): void => {
     store.setState((state) => ({ data: next(state.data) }));
   };
@@ -42,13 +42,13 @@ export function dataActions({ env, store, send, prefer }: Tools) {
         lastCommand: { line, error: undefined },
         terminals: withClick(state.terminals, line),
       }));
-      if (interrupted !== undefined) send(env.conductor.interrupt(interrupted));
-      send(env.conductor.execute(run.terminal, line));
+      if (interrupted !== undefined) send(env.controller.interrupt(interrupted));
+      send(env.controller.execute(run.terminal, line));
       return run.id;
     },
     stopRun: (id: number) => {
       const run = store.getState().data.runs.find((one) => one.id === id);
-      if (run !== undefined) send(env.conductor.interrupt(run.terminal));
+      if (run !== undefined) send(env.controller.interrupt(run.terminal));
     },
     /** Forgets the finished lines of a view. */
     clearRuns: (view: DataView) => {
@@ -68,7 +68,7 @@ export function dataActions({ env, store, send, prefer }: Tools) {
         };
       });
       prefer({ terminal: true });
-      send(env.conductor.execute(store.getState().terminals.active, line));
+      send(env.controller.execute(store.getState().terminals.active, line));
     },
   };
 }

@@ -3,10 +3,10 @@
  */
 
 import type { AskedOutcome } from '#protocol/why/decided.ts';
-import type { Tools } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/tools.ts';
 import type { DecidedState } from '#web/store/state.ts';
 
-export function decidedActions({ env, store }: Tools) {
+export function decidedActions({ env, store }: ActionContext) {
   let end: (() => void) | undefined;
   const leaveDecided = (): void => store.setState({ decided: undefined });
   // The question also goes with its cluster, its branch or its lesson.
@@ -28,7 +28,7 @@ export function decidedActions({ env, store }: Tools) {
         store.setState(({ decided }) => (decided?.asked === asked ? { decided: { ...decided, ...changed } } : {}));
       };
       const find = async (): Promise<void> => {
-        const run = await env.conductor.replayed(asked, at);
+        const run = await env.controller.replayed(asked, at);
         if (store.getState().decided?.asked !== asked) return;
         if (run === undefined) return set({ answer: { type: 'absent' } });
         const found = env.findDecision(run, (part) => set({ part }));

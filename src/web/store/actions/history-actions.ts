@@ -1,9 +1,9 @@
 /** Histories that somebody brings: judged beside the cluster, which goes on. */
 
 import type { HistoryOptions } from '#protocol/why/client-history.ts';
-import type { Tools } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/tools.ts';
 
-export function historyActions({ env, store }: Tools) {
+export function historyActions({ env, store }: ActionContext) {
   let end: (() => void) | undefined;
   const judge = (name: string, file: Uint8Array, options: HistoryOptions): void => {
     end?.();

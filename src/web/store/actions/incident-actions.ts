@@ -4,32 +4,32 @@
  */
 
 import type { IncidentAnswer } from '#analysis/incident/answer.ts';
-import type { Unopened } from '#protocol/shared-run.ts';
-import type { Tools } from '#web/store/actions/tools.ts';
+import type { OpenFileError } from '#protocol/shared-run.ts';
+import type { ActionContext } from '#web/store/actions/tools.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 
 type Failed = Extract<IncidentAnswer, { readonly type: 'error' }>;
 
-function unopened({ problem }: Failed): Unopened {
+function unopened({ problem }: Failed): OpenFileError {
   if (problem.type !== 'no-log') return { type: 'problem', problem };
   return problem.kind === undefined ? { type: 'no-log' } : { type: 'other', kind: problem.kind };
 }
 
-export function incidentActions({ env, store, exclusively }: Tools) {
+export function incidentActions({ env, store, exclusively }: ActionContext) {
   let end: (() => void) | undefined;
   const leaveIncident = (): void => {
     end?.();
     end = undefined;
     if (store.getState().incident !== undefined) store.setState({ incident: undefined });
   };
-  const openLogs = (files: readonly File[], otherwise?: Unopened): void => {
+  const openLogs = (files: readonly File[], otherwise?: OpenFileError): void => {
     end?.();
     const asked = env.readIncident(files, (part) => {
       store.setState(({ incident }) => (incident?.files === files ? { incident: { ...incident, part } } : {}));
     });
     end = asked.end;
     store.setState({ incident: { files, part: 0, answer: undefined }, dialog: 'incident', unopened: undefined });
-    const refuse = (name: string, reason: Unopened): void => {
+    const refuse = (name: string, reason: OpenFileError): void => {
       store.setState({ incident: undefined, dialog: undefined, unopened: { name, reason } });
     };
     void asked.answer.then(
@@ -54,12 +54,12 @@ export function incidentActions({ env, store, exclusively }: Tools) {
       let failure: string | undefined;
       for (const text of scenarios) {
         const { active } = store.getState().terminals;
-        const answer = await env.conductor.openFile(name, new TextEncoder().encode(text), active, toEnd);
+        const answer = await env.controller.openFile(name, new TextEncoder().encode(text), active, toEnd);
         if (answer.type === 'ok') {
           leaveIncident();
           store.setState({ dialog: undefined });
           const { end: at } = answer;
-          if (at !== undefined) await exclusively((conductor) => conductor.seek(at));
+          if (at !== undefined) await exclusively((controller) => controller.seek(at));
           return undefined;
         }
         failure = answer.type === 'error' && answer.reason.type === 'script' ? answer.reason.message : '';

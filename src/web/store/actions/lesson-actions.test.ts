@@ -34,8 +34,8 @@ describe('the course', () => {
   };
 
   it('opens a lesson where it was left, remembers each beat, and that it was seen to its end', async () => {
-    const { actions, store, conductor, sent, stored } = testPlayground();
-    conductor.openLesson = async (name, text, beat) => {
+    const { actions, store, controller, sent, stored } = testPlayground();
+    controller.openLesson = async (name, text, beat) => {
       sent.push(`open ${name} ${text} ${beat}`);
       return { type: 'ok' };
     };
@@ -56,21 +56,21 @@ describe('the course', () => {
       lessons: { '02-two': { beat: 0, done: true, answers: { 0: false, 1: true } } },
     });
     // It is the last of the course: nothing follows.
-    actions.nextBeat();
+    actions.nextStep();
     expect(sent.at(-1)).toBe('nextBeat');
     actions.receive(update({ lesson: 'none' }));
     expect(store.getState()).toMatchObject({ lesson: undefined, firstAnswers: {} });
   });
 
   it('goes on with the lesson that follows, and counts the first answers of one that is begun anew', async () => {
-    const { actions, store, conductor, sent } = testPlayground();
-    conductor.openLesson = async (name, _, beat) => {
+    const { actions, store, controller, sent } = testPlayground();
+    controller.openLesson = async (name, _, beat) => {
       sent.push(`open ${name} ${beat}`);
       return { type: 'ok' };
     };
     const end: LessonView = { ...lesson, name: '01-one', beat: 1, phase: 'standing' };
     actions.receive(update({ lesson: end }));
-    actions.nextBeat();
+    actions.nextStep();
     await vi.waitFor(() => expect(sent).toEqual(['open 02-two 0']), PATIENCE);
     const answered = { ...lesson, phase: 'standing', right: 'etcd-1' } as const;
     for (const chosen of ['etcd-2', 'etcd-1']) actions.receive(update({ lesson: { ...answered, chosen } }));
@@ -91,9 +91,9 @@ describe('the course', () => {
   });
 
   it('says where a lesson is wrong that somebody brought', async () => {
-    const { actions, store, conductor } = testPlayground();
-    conductor.openFile = async () => ({ type: 'lesson', text: 'lesson: Mine' });
-    conductor.openLesson = async () => ({ type: 'error', line: 4, message: 'no answer comes out true' });
+    const { actions, store, controller } = testPlayground();
+    controller.openFile = async () => ({ type: 'lesson', text: 'lesson: Mine' });
+    controller.openLesson = async () => ({ type: 'error', line: 4, message: 'no answer comes out true' });
     actions.openFile(new File(['lesson: Mine'], 'mine.play'));
     const reason = { type: 'script', message: 'mine.play:4: no answer comes out true' };
     await vi.waitFor(() => expect(store.getState().unopened).toEqual({ name: 'mine.play', reason }), PATIENCE);
@@ -102,7 +102,7 @@ describe('the course', () => {
   it('reads logs of real members beside the run, one after another or at once', async () => {
     const read: string[] = [];
     const incident = { type: 'told' } as unknown as IncidentAnswer; // what it tells is not looked at here
-    const { actions, store, conductor } = testPlayground({
+    const { actions, store, controller } = testPlayground({
       readIncident: (files) => {
         read.push(files.map(({ name }) => name).join(' '));
         const isLog = files.every(({ name }) => name.endsWith('.log'));
@@ -110,7 +110,7 @@ describe('the course', () => {
         return { answer: Promise.resolve(answer), end: () => undefined };
       },
     });
-    conductor.openFile = async () => ({ type: 'error', reason: { type: 'other', kind: 'member-log' } });
+    controller.openFile = async () => ({ type: 'error', reason: { type: 'other', kind: 'member-log' } });
     actions.openFile(new File(['a'], 'a.log'));
     await vi.waitFor(() => expect(store.getState().incident?.answer).toBe(incident), PATIENCE);
     actions.openFile(new File(['b'], 'b.log'));
@@ -123,9 +123,9 @@ describe('the course', () => {
   });
 
   it('plays the first of several scenarios that can be played, or says why none can', async () => {
-    const { actions, conductor } = testPlayground();
+    const { actions, controller } = testPlayground();
     const tried: string[] = [];
-    conductor.openFile = async (_name, file) => {
+    controller.openFile = async (_name, file) => {
       tried.push(new TextDecoder().decode(file));
       return tried.at(-1) === 'good' ? { type: 'ok' } : { type: 'error', reason: { type: 'script', message: 'no' } };
     };

@@ -1,8 +1,8 @@
 /** Actions on the course and its lessons. What is true in them the engine finds; the page sends what was chosen. */
 
-import type { Tools } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/tools.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
-import type { LessonHead, LessonPanel } from '#protocol/lesson.ts';
+import type { LessonSummary, LessonPanel } from '#protocol/lesson.ts';
 import { DEFECT_IDS } from '#protocol/defects.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 
@@ -10,23 +10,23 @@ import { SCENARIO_IDS } from '#protocol/scenario.ts';
 export const asksFor = ({ lesson }: PlaygroundState): 'member' | 'entry' | undefined =>
   lesson?.phase === 'asking' ? lesson.click : undefined;
 
-export function lessonActions(tools: Tools) {
+export function lessonActions(tools: ActionContext) {
   const { env, store, send } = tools;
-  const { conductor, lessons } = env;
+  const { controller, lessons } = env;
   /** Otherwise a lesson that fails to load would keep all others from being opened. */
   const sendOpening = (opened: Promise<void>): void => {
     opened.catch(() => store.setState({ lessonOpening: undefined }));
     send(opened);
   };
   const open = async (title: string, name: string, text: string, beat: number): Promise<void> => {
-    const answer = await conductor.openLesson(name, text, beat);
+    const answer = await controller.openLesson(name, text, beat);
     const reason = { type: 'script', message: answer.type === 'ok' ? '' : `${title}:${answer.line}: ${answer.message}` } as const;
     const unopened = answer.type === 'ok' ? undefined : { name: title, reason };
     store.setState({ unopened, lessonOpening: undefined, ...(answer.type === 'ok' ? { dialog: undefined, selected: undefined } : {}) });
   };
-  const lessonHeads = async (names = lessons.names): Promise<readonly LessonHead[]> => {
+  const lessonHeads = async (names = lessons.names): Promise<readonly LessonSummary[]> => {
     const files = await Promise.all(names.map(async (name) => [name, (await lessons.text(name)) ?? ''] as const));
-    return conductor.lessonHeads(files);
+    return controller.lessonHeads(files);
   };
   const nameAfter = (name: string): string | undefined => {
     const lists: readonly (readonly string[])[] = [lessons.names, SCENARIO_IDS, DEFECT_IDS];
@@ -52,7 +52,7 @@ export function lessonActions(tools: Tools) {
       return next === undefined ? undefined : (await lessonHeads([next]))[0];
     },
     /** A lesson of the course as it is printed for who teaches it. */
-    lessonSheet: async (name: string) => conductor.lessonSheet(name, (await lessons.text(name)) ?? ''),
+    lessonSheet: async (name: string) => controller.lessonSheet(name, (await lessons.text(name)) ?? ''),
     /** Opens a lesson of the course, the first one if none is named; without a beat (an index) where it was left. */
     openLesson,
     /** Opens a lesson that somebody brought. */
@@ -60,7 +60,7 @@ export function lessonActions(tools: Tools) {
       store.setState({ lessonOpening: file });
       sendOpening(open(file, '', text, 0));
     },
-    answerLesson: (choice: string) => send(conductor.answerLesson(choice)),
+    answerLesson: (choice: string) => send(controller.answerLesson(choice)),
     /** Hands raised for an answer (an index). */
     countHands: (answer: number, count: number) => {
       store.setState(({ lesson, hands }) => ({ hands: (lesson?.answers ?? []).map((_, i) => (i === answer ? count : (hands[i] ?? 0))) }));
@@ -70,7 +70,7 @@ export function lessonActions(tools: Tools) {
       const { hands } = store.getState();
       const most = Math.max(0, ...hands);
       // What most of a class think is what is explained to it.
-      send(conductor.answerLesson(most === 0 ? '' : `${hands.indexOf(most) + 1}`));
+      send(controller.answerLesson(most === 0 ? '' : `${hands.indexOf(most) + 1}`));
     },
     /** Lays lessons out for printing. */
     showSheets: (names: readonly string[]) => {
@@ -79,15 +79,15 @@ export function lessonActions(tools: Tools) {
     /** The address of a lesson of the course at a beat (an index). */
     lessonLink: (name: string, beat: number) => `${env.addressWith('').replace(/#$/, '')}?lesson=${name}&beat=${beat + 1}`,
     /** Goes on: after the last beat with the lesson that follows. */
-    nextBeat: () => {
+    nextStep: () => {
       const { lesson, lessonOpening } = store.getState();
       if (lesson?.phase !== 'standing' || lessonOpening !== undefined) return;
       const next = lesson.beat + 1 === lesson.beats ? nameAfter(lesson.name) : undefined;
-      if (next === undefined) send(conductor.nextBeat());
+      if (next === undefined) send(controller.nextStep());
       else openLesson(next, 0);
     },
-    showWay: () => send(conductor.showWay()),
-    leaveLesson: () => send(conductor.leaveLesson()),
+    showWay: () => send(controller.showWay()),
+    leaveLesson: () => send(controller.leaveLesson()),
     /** Opens or closes a panel while a lesson runs. */
     setLessonPanel: (panel: LessonPanel, isOpen: boolean) => {
       store.setState(({ lessonPanels }) => ({ lessonPanels: { ...lessonPanels, [panel]: isOpen } }));

@@ -2,8 +2,8 @@
 
 import type { MenuTarget, PageMode, PlaygroundState } from '#web/store/state.ts';
 import { FILE_BYTES_MAX, LOG_BYTES_MAX } from '#base/files/problem.ts';
-import type { Unopened } from '#protocol/shared-run.ts';
-import type { Tools } from '#web/store/actions/tools.ts';
+import type { OpenFileError } from '#protocol/shared-run.ts';
+import type { ActionContext } from '#web/store/actions/tools.ts';
 import { NO_PROGRESS, writeProgress } from '#web/store/saved/course-progress.ts';
 import { isProgressFile, joinProgress, readProgressFile } from '#web/store/saved/progress-file.ts';
 import { incidentActions } from '#web/store/actions/incident-actions.ts';
@@ -15,7 +15,7 @@ import { viewOf } from '#web/store/shared-view.ts';
 import { FIRST_TABS } from '#web/store/terminal/terminal-tabs.ts';
 
 /** The page's own actions. */
-export function pageActions(tools: Tools) {
+export function pageActions(tools: ActionContext) {
   const { env, store, send, prefer } = tools;
   const { openHistory, judgeAs, leaveHistory } = historyActions(tools);
   const { openSnapshot, readSnapshot, leaveSnapshot } = snapshotActions(tools);
@@ -23,7 +23,7 @@ export function pageActions(tools: Tools) {
   const dismissNotice = (id: number): void => {
     store.setState((state) => ({ notices: state.notices.filter((each) => each.id !== id) }));
   };
-  const refuse = (name: string, reason: Unopened): void => {
+  const refuse = (name: string, reason: OpenFileError): void => {
     store.setState({ unopened: { name, reason } });
   };
   /** Adds it to what is there, and shows the course. */
@@ -36,7 +36,7 @@ export function pageActions(tools: Tools) {
     if (await isSnapshot(file)) return openSnapshot(file);
     if (file.size > FILE_BYTES_MAX) {
       const max = file.size > LOG_BYTES_MAX ? LOG_BYTES_MAX : FILE_BYTES_MAX;
-      const reason: Unopened = { type: 'problem', problem: { type: 'too-large', max, unpacked: false } };
+      const reason: OpenFileError = { type: 'problem', problem: { type: 'too-large', max, unpacked: false } };
       // Only logs are read that are larger.
       return file.size > LOG_BYTES_MAX ? refuse(file.name, reason) : openLogs([file], reason);
     }
@@ -44,7 +44,7 @@ export function pageActions(tools: Tools) {
     if (bytes === undefined) return refuse(file.name, { type: 'unreadable' });
     const text = new TextDecoder().decode(bytes);
     if (isProgressFile(text)) return openProgress(file.name, text);
-    const answer = await env.conductor.openFile(file.name, new Uint8Array(bytes), store.getState().terminals.active);
+    const answer = await env.controller.openFile(file.name, new Uint8Array(bytes), store.getState().terminals.active);
     const other = answer.type === 'error' && answer.reason.type === 'other' ? answer.reason.kind : undefined;
     if (other === 'snapshot') openSnapshot(file);
     else if (answer.type === 'lesson') lessonActions(tools).openLessonText(file.name, answer.text);
@@ -57,7 +57,7 @@ export function pageActions(tools: Tools) {
     else store.setState({ unopened: undefined, dialog: undefined });
   };
   const openCopy = async (name: string, text: string): Promise<void> => {
-    const reason = await env.conductor.openCopy(text);
+    const reason = await env.controller.openCopy(text);
     if (reason === undefined) store.setState({ unopened: undefined, dialog: undefined });
     else refuse(name, reason);
   };
@@ -105,13 +105,13 @@ export function pageActions(tools: Tools) {
      * commands alone do not lead to.
      */
     sharedRun: async (playing: boolean) => {
-      const { fragment, fragmentLength, file } = await env.conductor.share(viewOf(store.getState(), playing));
+      const { fragment, fragmentLength, file } = await env.controller.share(viewOf(store.getState(), playing));
       return { address: fragment === undefined ? undefined : env.addressWith(fragment), length: fragmentLength, file };
     },
     /** Opens what is shown in a page of its own. */
     openWhole: () => {
       const { frame } = store.getState();
-      const shared = env.conductor.share(viewOf(store.getState(), frame?.playing ?? false));
+      const shared = env.controller.share(viewOf(store.getState(), frame?.playing ?? false));
       env.openTab(shared.then(({ fragment = '' }) => env.addressWith(fragment)));
     },
     /**
@@ -146,12 +146,12 @@ export function pageActions(tools: Tools) {
     showComparison: (branch: number) => {
       store.setState({ compared: branch, dialog: 'compare' });
     },
-    compareBranches: (a: number, b: number) => env.conductor.compareBranches(a, b),
-    traceJson: () => env.conductor.traceJson(),
+    compareBranches: (a: number, b: number) => env.controller.compareBranches(a, b),
+    traceJson: () => env.controller.traceJson(),
     /** @param id of the notice that asked */
     startOver: (id: number) => {
       dismissNotice(id);
-      send(env.conductor.startOver());
+      send(env.controller.startOver());
     },
     copy: env.copy,
     deleteStored: () => {
@@ -160,7 +160,7 @@ export function pageActions(tools: Tools) {
       // After the change of state, which is itself stored.
       forgetPreferences(env.storage);
       writeProgress(env.storage, NO_PROGRESS);
-      send(Promise.all([env.conductor.deleteStored(), env.deleteSiteData?.()]));
+      send(Promise.all([env.controller.deleteStored(), env.deleteSiteData?.()]));
     },
   };
 }

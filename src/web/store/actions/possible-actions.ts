@@ -1,19 +1,19 @@
 /** "Can this happen?": a state is drawn, and answered beside the cluster, which goes on. */
 
-import type { Drawing } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/drawing.ts';
 import { drawn } from '#analysis/reachability/examples.ts';
 import type { Answer } from '#analysis/reachability/judge.ts';
-import type { Tools } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/tools.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import { presentDrawing } from '#web/store/present-drawing.ts';
 import type { PossibleState } from '#web/store/state.ts';
 
-export function possibleActions({ env, store, send }: Tools) {
+export function possibleActions({ env, store, send }: ActionContext) {
   let end: (() => void) | undefined;
   const set = (possible: Partial<PossibleState>): void => {
     store.setState((state) => ({ possible: { ...state.possible, ...possible } }));
   };
-  const draw = (drawing: Drawing, about?: PossibleState['about']): void => {
+  const draw = (drawing: StateSketch, about?: PossibleState['about']): void => {
     end?.();
     set({ drawing, about, answer: undefined });
   };
@@ -21,7 +21,7 @@ export function possibleActions({ env, store, send }: Tools) {
     const members = store.getState().frame?.members.filter(({ learner }) => !learner) ?? [];
     const from = Math.max(1, ...members.map(({ firstIndex }) => firstIndex));
     const to = Math.max(from, ...members.map(({ lastIndex }) => lastIndex));
-    const present = presentDrawing(members, await env.conductor.log({ from, to }));
+    const present = presentDrawing(members, await env.controller.log({ from, to }));
     if (present === undefined) set({ about: 'too-much' });
     else draw(present.drawing, { leftOut: present.leftOut, lower: present.lower });
   };

@@ -3,7 +3,7 @@
  * answer that comes too late is dropped.
  */
 
-import type { Tools } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/tools.ts';
 import { UNRELATED, type PlaygroundState } from '#web/store/state.ts';
 import { isSameSelection, type Selection } from '#protocol/selection.ts';
 
@@ -26,7 +26,7 @@ function rootOf({ pointed, selected }: PlaygroundState): Selection | undefined {
 }
 
 /** Begins to follow the store. */
-export function followRelated({ env, store, send }: Tools): void {
+export function followRelated({ env, store, send }: ActionContext): void {
   let asked: Selection | undefined;
   let askedAt = -Infinity;
   let asking = false;
@@ -40,7 +40,7 @@ export function followRelated({ env, store, send }: Tools): void {
     asked = root;
     askedAt = env.wall();
     try {
-      const { causes, effects, entries, instants } = await env.conductor.related(root);
+      const { causes, effects, entries, instants } = await env.controller.related(root);
       if (isSameSelection(rootOf(store.getState()), root))
         store.setState({ related: { causes: new Set(causes), effects: new Set(effects), entries, instants } });
     } finally {

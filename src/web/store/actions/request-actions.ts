@@ -1,7 +1,7 @@
 /** Actions of the request form, and questions that the page asks of the run. */
 
 import type { HistoryQuery } from '#protocol/history.ts';
-import type { Tools } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/tools.ts';
 import { requestLine, type RequestInput } from '#web/store/command-lines.ts';
 import { REQUESTS_MAX } from '#web/store/state.ts';
 import { EMPTY_TERMINAL } from '#web/store/terminal/terminal-history.ts';
@@ -11,7 +11,7 @@ import { withClick } from '#web/store/terminal/terminal-tabs.ts';
 const TERMINALS = 2 * REQUESTS_MAX;
 
 /** The form: each request has a terminal of its own. */
-export function requestActions({ env, store, send }: Tools) {
+export function requestActions({ env, store, send }: ActionContext) {
   let made = 0;
   return {
     request: (input: RequestInput, member: string) => {
@@ -28,11 +28,11 @@ export function requestActions({ env, store, send }: Tools) {
         lastCommand: { line, error: undefined },
         terminals: withClick(state.terminals, line),
       }));
-      send(env.conductor.execute(entry.terminal, line));
+      send(env.controller.execute(entry.terminal, line));
     },
     stopRequest: (id: number) => {
       const request = store.getState().requests.find((each) => each.id === id);
-      if (request !== undefined) send(env.conductor.interrupt(request.terminal));
+      if (request !== undefined) send(env.controller.interrupt(request.terminal));
     },
     clearRequests: () => {
       store.setState((state) => ({ requests: state.requests.filter((request) => request.output.busy) }));
@@ -40,6 +40,6 @@ export function requestActions({ env, store, send }: Tools) {
     setEndpoint: (endpoint: string) => {
       store.setState({ endpoint });
     },
-    history: (query: HistoryQuery) => env.conductor.history(query),
+    history: (query: HistoryQuery) => env.controller.history(query),
   };
 }

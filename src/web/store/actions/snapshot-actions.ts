@@ -4,7 +4,7 @@
 
 import { isGzip } from '#base/files/is-gzip.ts';
 import { looksLikeBolt } from '#base/files/bolt.ts';
-import type { Tools } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/tools.ts';
 
 /** Of a file, which tell what it is, compressed or not. */
 const HEAD_BYTES = 16 * 1024;
@@ -27,7 +27,7 @@ export async function isSnapshot(file: File): Promise<boolean> {
   }
 }
 
-export function snapshotActions({ env, store }: Tools) {
+export function snapshotActions({ env, store }: ActionContext) {
   let end: (() => void) | undefined;
   const read = (file: File, prefix: string): void => {
     end?.();

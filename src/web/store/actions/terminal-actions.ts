@@ -1,6 +1,6 @@
 /** Actions of the terminals. */
 
-import type { Tools } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/tools.ts';
 import { withMilestone } from '#web/store/milestones.ts';
 import { EMPTY_TERMINAL, transcriptText, withEntered, type TerminalState } from '#web/store/terminal/terminal-history.ts';
 import { screenOf, withNewTab, withScreen, withoutTab, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';
@@ -9,7 +9,7 @@ import { screenOf, withNewTab, withScreen, withoutTab, type TerminalTabs } from 
 const QUEUE_MAX = 500;
 
 /** Typing, interrupting, tabs. */
-export function terminalActions({ env, store, send }: Tools) {
+export function terminalActions({ env, store, send }: ActionContext) {
   const waiting = new Map<string, readonly string[]>();
   const change = (name: string, screen: (old: TerminalState) => TerminalState): void => {
     store.setState((state) => ({ terminals: withScreen(state.terminals, name, screen) }));
@@ -20,13 +20,13 @@ export function terminalActions({ env, store, send }: Tools) {
   const type = (name: string, line: string): void => {
     if (screenOf(store.getState().terminals, name).busy) {
       change(name, (screen) => withEntered(screen, line, 'input'));
-      send(env.conductor.input(name, `${line}\n`, false));
+      send(env.controller.input(name, `${line}\n`, false));
       return;
     }
     const empty = line.trim() === '';
     change(name, (screen) => ({ ...withEntered(screen, line, 'input'), busy: !empty }));
     store.setState((state) => ({ preferences: { ...state.preferences, seen: withMilestone(state.preferences.seen, 'terminal') } }));
-    if (!empty) send(env.conductor.execute(name, line));
+    if (!empty) send(env.controller.execute(name, line));
   };
   const advance = (): void => {
     for (const [name, [first, ...rest]] of waiting) {
@@ -47,10 +47,10 @@ export function terminalActions({ env, store, send }: Tools) {
       advance();
     },
     /** Ctrl-D: the program that runs gets no more input. */
-    endInput: (name: string) => send(env.conductor.input(name, '', true)),
+    endInput: (name: string) => send(env.controller.input(name, '', true)),
     interrupt: (name: string) => {
       waiting.delete(name);
-      send(env.conductor.interrupt(name));
+      send(env.controller.interrupt(name));
     },
     clearTerminal: (name: string) => {
       change(name, (screen) => ({ ...screen, blocks: EMPTY_TERMINAL.blocks, open: false }));
@@ -60,7 +60,7 @@ export function terminalActions({ env, store, send }: Tools) {
     },
     /** Interrupts what runs there. The first terminal stays. */
     closeTerminal: (name: string) => {
-      if (screenOf(store.getState().terminals, name).busy) send(env.conductor.interrupt(name));
+      if (screenOf(store.getState().terminals, name).busy) send(env.controller.interrupt(name));
       waiting.delete(name);
       tabs((old) => withoutTab(old, name));
     },
@@ -71,8 +71,8 @@ export function terminalActions({ env, store, send }: Tools) {
     splitTerminals: (split: boolean) => {
       tabs((old) => ({ ...old, split }));
     },
-    complete: (name: string, line: string, cursor: number) => env.conductor.complete(name, line, cursor),
-    cleanPaste: (text: string) => env.conductor.cleanPaste(text),
+    complete: (name: string, line: string, cursor: number) => env.controller.complete(name, line, cursor),
+    cleanPaste: (text: string) => env.controller.cleanPaste(text),
     /** The scrollback as text. */
     transcript: (name: string) => transcriptText(screenOf(store.getState().terminals, name)),
   };

@@ -2,11 +2,11 @@
 
 import type { IncidentAnswer } from '#analysis/incident/answer.ts';
 import type { HistoryAnswer, HistoryOptions } from '#protocol/why/client-history.ts';
-import type { Drawing } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/drawing.ts';
 import type { Answer } from '#analysis/reachability/judge.ts';
 import type { StoreApi } from 'zustand/vanilla';
 import type { AttachAnswer, AttachQuery } from '#protocol/attached.ts';
-import type { Conductor } from '#protocol/conductor.ts';
+import type { SimController } from '#protocol/conductor.ts';
 import type { DecidedAnswer, ReplayedRun } from '#protocol/why/decided.ts';
 import type { SnapshotAnswer } from '#protocol/data/snapshot.ts';
 import type { CallQueue } from '#web/store/call-queue.ts';
@@ -20,7 +20,7 @@ export interface Environment {
   readonly attach?: ((query: AttachQuery) => Promise<AttachAnswer>) | undefined;
   /** The host port of the first member; undefined if no server opens client ports for this page. */
   readonly clientPort?: number | undefined;
-  readonly conductor: Conductor;
+  readonly controller: SimController;
   /** Judges what clients of a database asked and heard. `end`: the answer is no longer wanted, and never comes. */
   readonly judgeHistory: (
     file: Uint8Array,
@@ -37,7 +37,7 @@ export interface Environment {
     onProgress: (part: number) => void,
   ) => { readonly answer: Promise<IncidentAnswer>; readonly end: () => void };
   /** Answers whether a drawn state can happen. */
-  readonly judgeDrawing: (drawing: Drawing) => { readonly answer: Promise<Answer>; readonly end: () => void };
+  readonly judgeDrawing: (drawing: StateSketch) => { readonly answer: Promise<Answer>; readonly end: () => void };
   /** Plays a run again to find out when its outcome was decided; `onProgress` hears how much is done, from 0 to 1. */
   readonly findDecision: (
     run: ReplayedRun,
@@ -79,7 +79,7 @@ export interface LessonFiles {
 }
 
 /** What every group of actions is made with. */
-export interface Tools {
+export interface ActionContext {
   readonly env: Environment;
   readonly store: StoreApi<PlaygroundState>;
   readonly clock: VirtualClock;

@@ -99,7 +99,7 @@ export function withAnswers(progress: CourseProgress, name: string, answers: Fir
 }
 
 /** A beat was reached, or the lesson seen to its end. */
-export function withBeat(progress: CourseProgress, name: string, beat: number, done = false): CourseProgress {
+export function withStep(progress: CourseProgress, name: string, beat: number, done = false): CourseProgress {
   const known = progress.lessons[name];
   const now = { ...known, beat: done ? 0 : beat, done: done || known?.done === true };
   return {

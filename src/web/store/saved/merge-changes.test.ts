@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NO_PROGRESS, readProgress, withBeat } from '#web/store/saved/course-progress.ts';
+import { NO_PROGRESS, readProgress, withStep } from '#web/store/saved/course-progress.ts';
 import { readPreferences } from '#web/store/saved/preferences.ts';
 import { testPlayground } from '#web/store/testing/test-playground.ts';
 
@@ -10,7 +10,7 @@ function twoTabs() {
 }
 
 function reach({ store }: ReturnType<typeof testPlayground>, lesson: string, step: number, done = false): void {
-  store.setState(({ course }) => ({ course: withBeat(course, lesson, step, done) }));
+  store.setState(({ course }) => ({ course: withStep(course, lesson, step, done) }));
 }
 
 describe('two tabs', () => {

@@ -5,9 +5,9 @@ import { MILESTONES, type Milestone } from '#web/store/milestones.ts';
 
 export type Language = 'en' | 'zh';
 export type Theme = 'light' | 'dark';
-export type RailTab = 'why' | 'member' | 'data' | 'safety';
-export const RAIL_TABS: readonly RailTab[] = ['why', 'member', 'data', 'safety'];
-export type StageChoice = 'ring' | 'time';
+export type SidePanelTab = 'why' | 'member' | 'data' | 'safety';
+export const SIDE_PANEL_TABS: readonly SidePanelTab[] = ['why', 'member', 'data', 'safety'];
+export type ClusterViewChoice = 'ring' | 'time';
 export type StepChoice = (typeof STEP_CHOICES)[number];
 export const STEP_CHOICES = ['event', 'message', 'state', 'term'] as const;
 
@@ -25,11 +25,11 @@ export interface Preferences {
   /** Undefined: as at the first visit, closed. */
   readonly log: boolean | undefined;
   readonly rail: boolean;
-  readonly railTab: RailTab;
+  readonly railTab: SidePanelTab;
   readonly terminal: boolean;
   readonly request: boolean;
   /** What the stage shows: the ring of now, or the space-time diagram of what was. */
-  readonly stage: StageChoice;
+  readonly stage: ClusterViewChoice;
   /** The ring is shown as a table. */
   readonly table: boolean;
   /** Sizes that the visitor gave to panels, px; 0: as they are by themselves. */
@@ -71,9 +71,9 @@ const oneOf = <T extends string>(value: unknown, choices: readonly T[]): T | und
 const flag = (value: unknown, otherwise: boolean): boolean => (typeof value === 'boolean' ? value : otherwise);
 
 /** Tabs as they were called before keep their visitors. */
-function railTabOf(value: unknown): RailTab {
+function sidePanelTabOf(value: unknown): SidePanelTab {
   if (value === 'keys') return 'data';
-  return oneOf(value, RAIL_TABS) ?? 'why';
+  return oneOf(value, SIDE_PANEL_TABS) ?? 'why';
 }
 
 /** Sizes as they may be; whatever else is stored is no size. */
@@ -110,7 +110,7 @@ export function readPreferences(storage: PreferenceStorage | undefined): Prefere
     theme: oneOf(stored['theme'], ['light', 'dark']),
     log: typeof stored['log'] === 'boolean' ? stored['log'] : undefined,
     rail: flag(stored['rail'], false),
-    railTab: railTabOf(stored['railTab']),
+    railTab: sidePanelTabOf(stored['railTab']),
     terminal: flag(stored['terminal'], false),
     request: flag(stored['request'], false),
     everyEvent: flag(stored['everyEvent'], false),

@@ -1,7 +1,7 @@
 /** For tests: the page's state over a conductor that only notes what it is asked. */
 import type { Environment } from '#web/store/actions/tools.ts';
 import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
-import type { Conductor, Update } from '#protocol/conductor.ts';
+import type { SimController, Update } from '#protocol/conductor.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { createPlayground, type Playground } from '#web/store/playground.ts';
@@ -85,7 +85,7 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 export interface TestPlayground extends Playground {
   readonly sent: string[];
   readonly stored: Map<string, string>;
-  readonly conductor: Mutable<Conductor>;
+  readonly controller: Mutable<SimController>;
 }
 
 export function testPlayground({
@@ -99,23 +99,23 @@ export function testPlayground({
       const said = args.filter((arg) => typeof arg !== 'function').map((arg) => (typeof arg === 'string' ? arg : JSON.stringify(arg)));
       sent.push([name, ...said].join(' '));
     };
-  const answers: Partial<Mutable<Conductor>> = {
+  const answers: Partial<Mutable<SimController>> = {
     complete: async () => ({ from: 0, words: [] }),
     cleanPaste: async (text) => [text],
     openCopy: async () => undefined,
     openRun: async () => ({ type: 'ok' }),
   };
   // Every other call is only noted.
-  const conductor = new Proxy(answers, {
+  const controller = new Proxy(answers, {
     get: (known, name): unknown => Reflect.get(known, name) ?? note(String(name)),
-  }) as Mutable<Conductor>; // the proxy has all of it
+  }) as Mutable<SimController>; // the proxy has all of it
   const storage = {
     getItem: (name: string) => stored.get(name) ?? null,
     setItem: (name: string, value: string) => void stored.set(name, value),
     removeItem: (name: string) => void stored.delete(name),
   };
   const playground = createPlayground({
-    conductor,
+    controller,
     storage,
     languages: ['en'],
     prefersDark: false,
@@ -131,5 +131,5 @@ export function testPlayground({
     openTab: () => undefined,
     ...env,
   });
-  return { ...playground, sent, stored, conductor };
+  return { ...playground, sent, stored, controller };
 }

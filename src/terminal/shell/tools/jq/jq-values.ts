@@ -1,6 +1,6 @@
 /** Values of jq: their kinds, order, and what operators and formats make of them. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import { jsonText, type Json } from '#terminal/shell/tools/jq/json-text.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
@@ -15,7 +15,7 @@ export class JqProblem extends Error {
 export class JqUnknown extends JqProblem {}
 
 /** `halt` and `halt_error`: no further input is read. The message is all that is said. */
-export class JqHalt extends CommandProblem {}
+export class JqHalt extends CommandError {}
 
 /** All results of a filter, in order. */
 export type Results = Generator<Json, void>;

@@ -4,7 +4,7 @@
  */
 
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { complain, print, type Frame } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
 import { loginEnvironment } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
@@ -14,7 +14,7 @@ import { parseJq, type JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
 import { readAll, readLine } from '#terminal/shell/streams.ts';
 import { jsonText, JsonProblem, readJsonTexts, type Json } from '#terminal/shell/tools/jq/json-text.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { definedFunctions } from '#terminal/shell/tools/jq/jq-defined.ts';
 
 interface Setting {
@@ -38,7 +38,7 @@ const PROBLEM = 5;
 const BAD_INPUT = 2;
 const BAD_PROGRAM = 3;
 
-export function* jq<W>(frame: Frame<W>, args: readonly string[], _name: string): Task<number, W> {
+export function* jq<W>(frame: ExecContext<W>, args: readonly string[], _name: string): Task<number, W> {
   const variables = new Map<string, Json>([['ENV', new Map(Object.entries(loginEnvironment(frame.state)))]]);
   const plain: string[] = [];
   for (let i = 0; i < args.length; i++) {
@@ -46,7 +46,7 @@ export function* jq<W>(frame: Frame<W>, args: readonly string[], _name: string):
     if (arg === '--arg' || arg === '--argjson') {
       const [name = '', value = ''] = [args[++i], args[++i]];
       const read = arg === '--arg' ? value : tryRead(value)?.[0];
-      if (read === undefined) throw new CommandProblem('jq: invalid JSON text passed to --argjson', BAD_INPUT);
+      if (read === undefined) throw new CommandError('jq: invalid JSON text passed to --argjson', BAD_INPUT);
       variables.set(name, read);
     } else if (arg === '--rawfile' || arg === '--slurpfile') {
       const [name = '', file = ''] = [args[++i], args[++i]];
@@ -54,7 +54,7 @@ export function* jq<W>(frame: Frame<W>, args: readonly string[], _name: string):
       if (input === undefined) return BAD_INPUT;
       const text = fromUtf8(yield* readAll(input.pipe));
       const value = arg === '--rawfile' ? text : tryRead(text);
-      if (value === undefined) throw new CommandProblem(`jq: ${file} is no JSON`, BAD_INPUT);
+      if (value === undefined) throw new CommandError(`jq: ${file} is no JSON`, BAD_INPUT);
       variables.set(name, value);
     } else if (arg === '--version') {
       yield* print(frame, 'jq-1.7\n');
@@ -68,7 +68,7 @@ export function* jq<W>(frame: Frame<W>, args: readonly string[], _name: string):
   const withoutComments = program.replace(/("(?:[^"\\]|\\.)*"?)|(?<=^|\s)#.*/g, '$1');
   const filter = parseJq(withoutComments);
   if (typeof filter === 'string') {
-    yield* complain(frame, `jq: error: ${filter}\njq: 1 compile error\n`);
+    yield* printError(frame, `jq: error: ${filter}\njq: 1 compile error\n`);
     return BAD_PROGRAM;
   }
   const setting: Setting = {
@@ -90,7 +90,7 @@ export function* jq<W>(frame: Frame<W>, args: readonly string[], _name: string):
     return code !== 0 || setting.last === undefined ? code : setting.last.isTrue === undefined ? 4 : setting.last.isTrue ? 0 : 1;
   } catch (error) {
     if (!(error instanceof JqHalt)) throw error;
-    yield* complain(frame, error.message);
+    yield* printError(frame, error.message);
     return error.code;
   }
 }
@@ -98,7 +98,12 @@ export function* jq<W>(frame: Frame<W>, args: readonly string[], _name: string):
 /** Of the filter's failures only that of the last input counts. */
 const codeAfter = (before: number, last: number): number => (before === BAD_INPUT ? before : last);
 
-function* filtered<W>(frame: Frame<W>, files: readonly string[], flags: ReadonlyMap<string, string>, setting: Setting): Task<number, W> {
+function* filtered<W>(
+  frame: ExecContext<W>,
+  files: readonly string[],
+  flags: ReadonlyMap<string, string>,
+  setting: Setting,
+): Task<number, W> {
   if (flags.has('n')) return yield* one(frame, null, setting);
   const { inputs, missing } = yield* openInputs(frame, 'jq', files);
   let code = missing > 0 ? BAD_INPUT : 0;
@@ -134,11 +139,11 @@ function* filtered<W>(frame: Frame<W>, files: readonly string[], flags: Readonly
   return code;
 }
 
-/** All values at once, for a filter that takes them itself. @throws CommandProblem */
-function* readInputs<W>(frame: Frame<W>, files: readonly string[], isRaw: boolean): Task<Json[], W> {
+/** All values at once, for a filter that takes them itself. @throws CommandError */
+function* readInputs<W>(frame: ExecContext<W>, files: readonly string[], isRaw: boolean): Task<Json[], W> {
   const lines = yield* readLines((yield* openInputs(frame, 'jq', files)).inputs);
   const values = isRaw ? lines : tryRead(lines.join('\n'));
-  if (values === undefined) throw new CommandProblem('jq: parse error: the input is no JSON', BAD_INPUT);
+  if (values === undefined) throw new CommandError('jq: parse error: the input is no JSON', BAD_INPUT);
   return [...values];
 }
 
@@ -151,19 +156,19 @@ function tryRead(text: string): readonly Json[] | undefined {
   }
 }
 
-function* all<W>(frame: Frame<W>, text: string, setting: Setting): Task<number, W> {
+function* all<W>(frame: ExecContext<W>, text: string, setting: Setting): Task<number, W> {
   try {
     let code = 0;
     for (const value of readJsonTexts(text)) code = codeAfter(code, yield* one(frame, value, setting));
     return code;
   } catch (error) {
     if (!(error instanceof JsonProblem)) throw error;
-    yield* complain(frame, `jq: parse error: ${error.message}\n`);
+    yield* printError(frame, `jq: parse error: ${error.message}\n`);
     return BAD_INPUT;
   }
 }
 
-function* one<W>(frame: Frame<W>, input: Json, setting: Setting): Task<number, W> {
+function* one<W>(frame: ExecContext<W>, input: Json, setting: Setting): Task<number, W> {
   const { host } = frame.state.shared;
   try {
     for (const value of evaluateJq(setting.filter, input, {
@@ -181,7 +186,7 @@ function* one<W>(frame: Frame<W>, input: Json, setting: Setting): Task<number, W
     return 0;
   } catch (error) {
     if (!(error instanceof JqProblem)) throw error;
-    yield* complain(frame, `jq: error: ${error.message}\n`);
+    yield* printError(frame, `jq: error: ${error.message}\n`);
     return PROBLEM;
   }
 }

@@ -4,8 +4,8 @@ import { readOptions } from '#terminal/shell/commands/options.ts';
 import { extendedOf, regexOf, type Regex } from '#terminal/shell/regex/regex.ts';
 import { matchesPattern } from '#terminal/shell/words/pattern.ts';
 import { patternText } from '#base/text/pattern-text.ts';
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
-import { type Frame, print } from '#terminal/shell/frame.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
+import { type ExecContext, print } from '#terminal/shell/frame.ts';
 import { readLine } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { openInputs, type Input, readLines } from '#terminal/shell/tools/inputs.ts';
@@ -26,7 +26,7 @@ interface Search {
   readonly named: boolean;
 }
 
-export function* grep<W>(frame: Frame<W>, args: readonly string[], _name: string): Task<number, W> {
+export function* grep<W>(frame: ExecContext<W>, args: readonly string[], _name: string): Task<number, W> {
   const { flags, all, rest } = readOptions(
     'grep',
     args.map((arg, i) => (/^-(?:\w*e|-)$/.test(args[i - 1] ?? '') ? arg : arg.replace(/^-(?=\d+$)/, '-C'))),
@@ -34,7 +34,7 @@ export function* grep<W>(frame: Frame<W>, args: readonly string[], _name: string
     LONG,
   );
   const isListed = flags.has('e') || flags.has('f');
-  if (!isListed && rest.length === 0) throw new CommandProblem('grep: usage: grep [OPTION]... PATTERNS [FILE]...', 2);
+  if (!isListed && rest.length === 0) throw new CommandError('grep: usage: grep [OPTION]... PATTERNS [FILE]...', 2);
   const lists = flags.has('f') ? yield* openInputs(frame, 'grep', all('f')) : { inputs: [], missing: 0 };
   if (lists.missing > 0) return 2;
   const patterns = isListed ? [...all('e'), ...(yield* readLines(lists.inputs))] : rest.slice(0, 1);
@@ -76,14 +76,14 @@ export function* grep<W>(frame: Frame<W>, args: readonly string[], _name: string
   return missing > 0 ? 2 : found ? 0 : 1;
 }
 
-function* filesBelow<W>(frame: Frame<W>, roots: readonly string[]): Task<readonly string[], W> {
+function* filesBelow<W>(frame: ExecContext<W>, roots: readonly string[]): Task<readonly string[], W> {
   if (roots.length === 0) return (yield* filesBelow(frame, ['.'])).map((name) => name.slice(2));
   const files: string[] = [];
   for (const root of roots) for (const { name, entry } of yield* walk(frame, root)) if (!entry.folder) files.push(name);
   return files;
 }
 
-function* searchOne<W>(frame: Frame<W>, input: Input, search: Search): Task<number, W> {
+function* searchOne<W>(frame: ExecContext<W>, input: Input, search: Search): Task<number, W> {
   const { has } = search;
   const label = search.named ? `${input.name === '-' ? '(standard input)' : input.name}` : '';
   let count = 0;

@@ -3,13 +3,13 @@
  * GNU's, as far as they go.
  */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { shuf } from '#terminal/shell/tools/text/shuf.ts';
 import { formatDate } from '#terminal/text/dates.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { complain, print } from '#terminal/shell/frame.ts';
+import { printError, print } from '#terminal/shell/frame.ts';
 import { loginEnvironment } from '#terminal/shell/state.ts';
 import { readAll, readLine, readSome, writeTo, type Sink } from '#terminal/shell/streams.ts';
 import { echoText, format } from '#terminal/shell/tools/format.ts';
@@ -31,7 +31,7 @@ const printf: ShellCommand = function* (frame, args) {
   const { flags, rest: words } = readOptions('printf', /^-.*[\s%\\]|^---/.test(args[0] ?? '') ? ['--', ...args] : args, '+v:');
   const name = flags.get('v');
   const [first, ...rest] = words;
-  if (first === undefined) throw new CommandProblem('printf: usage: printf format [arguments]', 2);
+  if (first === undefined) throw new CommandError('printf: usage: printf format [arguments]', 2);
   const { host } = frame.state.shared;
   const time = (shown: string, seconds: string): string =>
     formatDate(Number(seconds) < 0 ? host.epochMillis() + Math.floor(host.now() / 1000) : Number(seconds) * 1000, host.now(), shown);
@@ -244,7 +244,7 @@ const uniq: ShellCommand = function* (frame, args) {
 function places(list: string): (at: number) => boolean {
   const ranges = list.split(',').map((part) => {
     const match = /^(\d*)(-|$)(\d*)$/.exec(part);
-    if (match === null || part === '' || part === '-') throw new CommandProblem(`cut: invalid field value '${part}'`);
+    if (match === null || part === '' || part === '-') throw new CommandError(`cut: invalid field value '${part}'`);
     const from = Number(match[1] === '' ? '1' : match[1]);
     return [from, match[2] === '' ? from : match[3] === '' ? Infinity : Number(match[3])] as const;
   });
@@ -259,10 +259,10 @@ const cut: ShellCommand = function* (frame, args) {
     'delimiter=d fields=f characters=c bytes=b only-delimited=s output-delimiter: complement',
   );
   const list = flags.get('f') ?? flags.get('c') ?? flags.get('b');
-  if (list === undefined) throw new CommandProblem('cut: you must specify a list of bytes, characters, or fields');
+  if (list === undefined) throw new CommandError('cut: you must specify a list of bytes, characters, or fields');
   const isChosen = places(list);
   const delimiter = flags.has('f') ? (flags.get('d') ?? '\t') : '';
-  if (delimiter.length > 1) throw new CommandProblem('cut: the delimiter must be a single character');
+  if (delimiter.length > 1) throw new CommandError('cut: the delimiter must be a single character');
   const joint = flags.has('f') ? (flags.get('output-delimiter') ?? delimiter) : '';
   const { inputs, missing } = yield* openInputs(frame, 'cut', rest);
   for (const { pipe } of inputs)
@@ -282,7 +282,7 @@ const cut: ShellCommand = function* (frame, args) {
 const tr: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('tr', args, '+dscCt', 'delete=d squeeze-repeats=s complement=c truncate-set1=t');
   const [from = '', to = ''] = rest;
-  if (rest.length < (flags.has('d') || flags.has('s') ? 1 : 2)) throw new CommandProblem('tr: missing operand');
+  if (rest.length < (flags.has('d') || flags.has('s') ? 1 : 2)) throw new CommandError('tr: missing operand');
 
   const target = bytesOfSet(to.replace(/\[(\\?.)\*\]$/, '$1'));
   const source = bytesOfSet(from).slice(0, flags.has('t') && to !== '' ? target.length : undefined);
@@ -345,7 +345,7 @@ const byteSize = (text: string): number => bytesOfText(text).length;
 const column: ShellCommand = function* (frame, args) {
   const { flags, rest } = readOptions('column', args, 'ts:o:n', 'table=t separator=s output-separator=o');
   const { inputs, missing } = yield* openInputs(frame, 'column', rest);
-  if (!flags.has('t')) yield* complain(frame, 'column: lists are not filled into columns here: this is column -t\n');
+  if (!flags.has('t')) yield* printError(frame, 'column: lists are not filled into columns here: this is column -t\n');
   const rows = columns(yield* readLines(inputs), flags.get('s') ?? '', flags.get('o') ?? '  ');
   yield* print(frame, rows.map((row) => `${row}\n`).join(''));
   return missing > 0 ? 1 : 0;

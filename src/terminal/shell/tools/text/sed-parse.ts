@@ -1,6 +1,6 @@
 /** The script of `sed`. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { unsupported } from '#terminal/shell/commands/options.ts';
 import { extendedOf, regexOf, type Regex } from '#terminal/shell/regex/regex.ts';
 import { POSIX_SET } from '#terminal/shell/regex/sets.ts';
@@ -41,7 +41,7 @@ export type SedCommand = Place &
     | { readonly type: 'p' | 'd' | 'q' | '=' | 'n' | 'N' | 'P' | 'D' | 'h' | 'H' | 'g' | 'G' | 'x' }
   );
 
-/** @throws CommandProblem */
+/** @throws CommandError */
 export function parseSed(script: string, extended: boolean): readonly SedCommand[] {
   const reader = new Reader(script, extended);
   const commands: SedCommand[] = [];
@@ -49,7 +49,7 @@ export function parseSed(script: string, extended: boolean): readonly SedCommand
   return commands;
 }
 
-const problem = (message: string): CommandProblem => new CommandProblem(`sed: ${message}`);
+const problem = (message: string): CommandError => new CommandError(`sed: ${message}`);
 
 const characterOf = (escape: string): string => textOfBytes(unescape(escape)).replace(/[\\.*[^$]/g, '\\$&');
 

@@ -1,8 +1,8 @@
 /** sed as POSIX has it, without `r`, `w` and `l`. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { type Frame, print } from '#terminal/shell/frame.ts';
+import { type ExecContext, print } from '#terminal/shell/frame.ts';
 import type { Match } from '#terminal/shell/regex/regex.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { readAll, readSome } from '#terminal/shell/streams.ts';
@@ -11,7 +11,7 @@ import { parseSed, type Address, type SedCommand, type Piece } from '#terminal/s
 import { bytesOfText, textOfBytes, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { writeWhole } from '#terminal/shell/tools/whole-file.ts';
 
-export function* sed<W>(frame: Frame<W>, args: readonly string[], _name: string): Task<number, W> {
+export function* sed<W>(frame: ExecContext<W>, args: readonly string[], _name: string): Task<number, W> {
   const { flags, all, rest } = readOptions(
     'sed',
     args,
@@ -23,7 +23,7 @@ export function* sed<W>(frame: Frame<W>, args: readonly string[], _name: string)
   const script = [...all('e'), ...(yield* readLines(lists.inputs))];
   const [first, ...others] = rest;
   const text = script.length > 0 ? script.join('\n') : first;
-  if (text === undefined) throw new CommandProblem('sed: usage: sed [OPTION]... SCRIPT [FILE]...');
+  if (text === undefined) throw new CommandError('sed: usage: sed [OPTION]... SCRIPT [FILE]...');
   const files = script.length > 0 ? rest : others;
   const commands = parseSed(text, flags.has('E') || flags.has('r'));
   const { inputs, missing } = yield* openInputs(frame, 'sed', files);
@@ -145,7 +145,7 @@ class Editor {
   /** Where a jump leads: after its label, or to the end. */
   #placeOf(label: string): number {
     const at = label === '' ? this.#commands.length : this.#commands.findIndex((c) => c.type === ':' && c.label === label);
-    if (at < 0) throw new CommandProblem(`sed: can't find label for jump to \`${label}'`);
+    if (at < 0) throw new CommandError(`sed: can't find label for jump to \`${label}'`);
     return at;
   }
 
@@ -156,7 +156,7 @@ class Editor {
       if (type === '{') depth++;
       else if (type === '}' && --depth === 0) return at;
     }
-    throw new CommandProblem("sed: unmatched `{'");
+    throw new CommandError("sed: unmatched `{'");
   }
 
   /** One line, or what was joined to it. */
@@ -187,7 +187,7 @@ class Editor {
           const jump = command.type === 'b' || hasChanged === (command.type === 't');
           if (command.type !== 'b') hasChanged = false;
           if (jump) at = this.#placeOf(command.label);
-          if (++jumps > JUMPS_MAX) throw new CommandProblem(`sed: more than ${JUMPS_MAX} jumps in one line`);
+          if (++jumps > JUMPS_MAX) throw new CommandError(`sed: more than ${JUMPS_MAX} jumps in one line`);
           break;
         }
         case 'n':

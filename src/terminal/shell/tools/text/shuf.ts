@@ -1,6 +1,6 @@
 /** `shuf`: lines, words (`-e`) or numbers (`-i`) in an order that looks like chance. */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { print } from '#terminal/shell/frame.ts';
@@ -18,7 +18,7 @@ export const shuf: ShellCommand = function* (frame, args) {
   const lines = flags.has('e') || flags.has('i') ? rest : yield* readLines(inputs);
   const size = flags.has('i') ? Number(high) - Number(low) + 1 : lines.length;
   const count = Math.min(size, sizeOf(flags.get('n') ?? String(size)));
-  if (count > LINES_MAX) throw new CommandProblem(`shuf: at most ${LINES_MAX} lines here`);
+  if (count > LINES_MAX) throw new CommandError(`shuf: at most ${LINES_MAX} lines here`);
   // Fisher and Yates, keeping only the places that were swapped.
   const swapped = new Map<number, number>();
   const random = drawing(frame.state);

@@ -3,7 +3,7 @@
  * a file (-o).
  */
 
-import { CommandProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, type Options } from '#terminal/shell/commands/options.ts';
 import { print } from '#terminal/shell/frame.ts';
@@ -47,7 +47,7 @@ export const sort: ShellCommand = function* (frame, args) {
 /** @param key `2,3nr`, whose letters take the place of the command's; undefined: the whole line */
 function orderOf(key: string | undefined, flags: Options['flags']): Order {
   const [, from, offset = '1', to, until] = /^(\d+)(?:\.(\d+))?[bfghnrMV]*(?:,(\d+)(?:\.(\d+))?[bfghnrMV]*)?$/.exec(key ?? '') ?? [];
-  if (key !== undefined && from === undefined) throw new CommandProblem(`sort: invalid field specification '${key}'`, 2);
+  if (key !== undefined && from === undefined) throw new CommandError(`sort: invalid field specification '${key}'`, 2);
   const letters = (key ?? '').replace(/[\d.,]/g, '') || [...flags.keys()].filter((name) => name.length === 1).join('');
   const separator = flags.get('t');
   const keyOf = (line: string): string => {

@@ -5,7 +5,7 @@
 
 import type { JSX } from 'react';
 import type { ClientOperation } from '#protocol/why/operations.ts';
-import { instantText } from '#web/i18n/measure.ts';
+import { formatTime } from '#web/i18n/measure.ts';
 import { OPERATIONS, type OperationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
 
 export interface OperationsDrawingProps {
@@ -21,7 +21,7 @@ const barPath = (x: number, y: number, width: number, open: boolean): string => 
   return open ? `M${x + width} ${y}H${x}V${bottom}H${x + width}` : `M${x} ${y}H${x + width}V${bottom}H${x}Z`;
 };
 
-export function OperationsDrawing({ scene, clientOf, titleOf, timeOf = instantText }: OperationsDrawingProps): JSX.Element {
+export function OperationsDrawing({ scene, clientOf, titleOf, timeOf = formatTime }: OperationsDrawingProps): JSX.Element {
   const { width, height, lanes, bars, from, to } = scene;
   return (
     <svg className="operations-drawing" width={width} height={height} viewBox={`0 0 ${width} ${height}`} aria-hidden>

@@ -4,9 +4,9 @@ import { useEffect, useRef, type JSX } from 'react';
 import type { AskedOutcome, DecidedAnswer, DecidedStep } from '#protocol/why/decided.ts';
 import { chineseDecided } from '#web/i18n/zh-CN/learning/decided.ts';
 import { englishDecided } from '#web/i18n/en/learning/decided.ts';
-import { instantText } from '#web/i18n/measure.ts';
-import { useInspectWords } from '#web/shared/text/inspect-words.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { formatTime } from '#web/i18n/measure.ts';
+import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { worthReading } from '#web/features/analysis/explain/worth-reading.ts';
 import '#web/features/analysis/explain/decided.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
@@ -17,11 +17,12 @@ type Decided = Extract<DecidedAnswer, { readonly type: 'decided' }>;
 /** From there on nearly every replay ends so. */
 const NEARLY_ALL = 0.75;
 
-const useDecidedWords = (): typeof englishDecided => (useView((state) => state.language) === 'zh' ? chineseDecided : englishDecided);
+const useDecisionPointMessages = (): typeof englishDecided =>
+  useAppState((state) => state.language) === 'zh' ? chineseDecided : englishDecided;
 
 /** @param at when it came to this, about (virtual µs) */
 export function AskDecided({ asked, at }: { readonly asked: AskedOutcome; readonly at: number }): JSX.Element {
-  const words = useDecidedWords();
+  const words = useDecisionPointMessages();
   const { askDecided } = useActions();
   return (
     <button type="button" className="button ask-decided" onClick={() => askDecided(asked, at)}>
@@ -32,10 +33,10 @@ export function AskDecided({ asked, at }: { readonly asked: AskedOutcome; readon
 
 /** What happened there: the commands, or else what the feed tells of it. */
 function Step({ step }: { readonly step: DecidedStep }): JSX.Element {
-  const words = useDecidedWords();
-  const all = useWords();
+  const words = useDecisionPointMessages();
+  const all = useMessages();
   const { seek } = useActions();
-  const feed = useView((state) => state.feed);
+  const feed = useAppState((state) => state.feed);
   const { before, at, from, to, commands } = step;
   const facts = commands.length > 0 ? [] : worthReading(feed.filter((item) => item.at > before && item.at <= at));
   return (
@@ -57,14 +58,14 @@ function Step({ step }: { readonly step: DecidedStep }): JSX.Element {
       <p>{words.likely(from, to)}</p>
       {commands.length === 0 && <p className="quiet">{words.drawn}</p>}
       <button type="button" className="button" onClick={() => seek(before)}>
-        {words.before} <span className="quiet">{instantText(before)} s</span>
+        {words.before} <span className="quiet">{formatTime(before)} s</span>
       </button>
     </li>
   );
 }
 
 function Curves({ curves }: Pick<Decided, 'curves'>): JSX.Element {
-  const words = useDecidedWords();
+  const words = useDecisionPointMessages();
   return (
     <>
       <ul className="decided-key">
@@ -85,7 +86,7 @@ function Curves({ curves }: Pick<Decided, 'curves'>): JSX.Element {
             <tbody>
               {points.map(({ at, yes, of }) => (
                 <tr key={at}>
-                  <th scope="row">{instantText(at)} s</th>
+                  <th scope="row">{formatTime(at)} s</th>
                   <td>
                     {yes}/{of}
                   </td>
@@ -100,7 +101,7 @@ function Curves({ curves }: Pick<Decided, 'curves'>): JSX.Element {
 }
 
 function Found({ answer }: { readonly answer: Decided }): JSX.Element {
-  const words = useDecidedWords();
+  const words = useDecisionPointMessages();
   const { curves, steps, replays } = answer;
   const [first] = curves[0]?.points ?? [];
   const isOld = first !== undefined && first.yes / first.of >= NEARLY_ALL;
@@ -123,10 +124,10 @@ function Found({ answer }: { readonly answer: Decided }): JSX.Element {
  * @param isOfLesson a lesson that sends the learner to ask has it beside its text, and no other panel
  */
 export function DecidedPanel({ isOfLesson = false }: { readonly isOfLesson?: boolean }): JSX.Element | undefined {
-  const words = useDecidedWords();
-  const { property } = useInspectWords().safety;
+  const words = useDecisionPointMessages();
+  const { property } = useInspectMessages().safety;
   const { leaveDecided } = useActions();
-  const decided = useView((state) => state.decided);
+  const decided = useAppState((state) => state.decided);
   const ref = useRef<HTMLElement>(null);
   const answered = decided?.answer;
   const isAsked = decided !== undefined;
@@ -134,7 +135,7 @@ export function DecidedPanel({ isOfLesson = false }: { readonly isOfLesson?: boo
     // It stands below the reasons, and what one waits for is to be seen.
     if (isAsked) ref.current?.scrollIntoView({ block: 'nearest' });
   }, [isAsked, answered]);
-  const isHere = useView((state) => (state.lesson?.decided !== undefined) === isOfLesson);
+  const isHere = useAppState((state) => (state.lesson?.decided !== undefined) === isOfLesson);
   if (decided === undefined || !isHere) return undefined;
   const { asked, part, answer } = decided;
   return (

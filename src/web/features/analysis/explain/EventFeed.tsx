@@ -6,10 +6,10 @@
 import { memo, useMemo, useRef, useState, type JSX } from 'react';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
-import { instantText } from '#web/i18n/measure.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import { formatTime } from '#web/i18n/measure.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { usePointing } from '#web/shared/hooks/use-pointing.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { Unbroken } from '#web/shared/components/Unbroken.tsx';
@@ -26,7 +26,7 @@ type Mark = 'selected' | 'cause' | 'effect' | undefined;
 
 interface SentenceProps {
   readonly item: FeedItem;
-  readonly words: Catalogue;
+  readonly words: LocaleMessages;
   readonly mark: Mark;
 }
 
@@ -39,7 +39,7 @@ const Sentence = memo(function Sentence({ item, words, mark }: SentenceProps): J
   const related = mark === 'cause' || mark === 'effect' ? words.events[mark] : undefined;
   const body = (
     <>
-      <span className="event-time">{instantText(item.at)}</span>
+      <span className="event-time">{formatTime(item.at)}</span>
       {item.term === undefined || item.term === 0 ? <span /> : <span className={`chip ${termClass(item.term)}`}>{item.term}</span>}
       <span className="event-text">
         <strong>{name}</strong>
@@ -83,9 +83,9 @@ interface FilterRowProps {
 }
 
 function FilterRow({ filter, onFilter }: FilterRowProps): JSX.Element {
-  const words = useWords();
-  const members = useView((state) => state.frame?.members);
-  const all = useView((state) => state.preferences.everyEvent);
+  const words = useMessages();
+  const members = useAppState((state) => state.frame?.members);
+  const all = useAppState((state) => state.preferences.everyEvent);
   const { prefer } = useActions();
   return (
     <div className="feed-filter" role="search" aria-label={words.events.filter}>
@@ -142,16 +142,16 @@ function FilterRow({ filter, onFilter }: FilterRowProps): JSX.Element {
 
 /** How each event stands to what is pointed at or selected. */
 function useMarks(): (id: number) => Mark {
-  const related = useView((state) => state.related);
-  const selected = useView((state) => (state.selected?.type === 'event' ? state.selected.id : undefined));
+  const related = useAppState((state) => state.related);
+  const selected = useAppState((state) => (state.selected?.type === 'event' ? state.selected.id : undefined));
   return (id) =>
     id === 0 ? undefined : id === selected ? 'selected' : related.causes.has(id) ? 'cause' : related.effects.has(id) ? 'effect' : undefined;
 }
 
 export function EventFeed(): JSX.Element {
-  const words = useWords();
-  const feed = useLater(useView((state) => state.feed));
-  const all = useView((state) => state.preferences.everyEvent);
+  const words = useMessages();
+  const feed = useLater(useAppState((state) => state.feed));
+  const all = useAppState((state) => state.preferences.everyEvent);
   const [filter, setFilter] = useState(NO_FILTER);
   const markOf = useMarks();
   const list = useRef<HTMLOListElement>(null);

@@ -1,15 +1,15 @@
 /** A message on its way: all its fields in plain words, and what can be done to it. Each button is a line. */
 
 import type { JSX } from 'react';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
-import { useInspectWords } from '#web/shared/text/inspect-words.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
 import { messageFaults } from '#web/features/menus/network-menu.ts';
 
 export function MessageInspector(): JSX.Element | undefined {
-  const all = useWords();
-  const words = useInspectWords().message;
+  const all = useMessages();
+  const words = useInspectMessages().message;
   const { say } = useActions();
-  const message = useView((state) => {
+  const message = useAppState((state) => {
     const { selected } = state;
     return selected?.type === 'message' ? state.frame?.messages.find(({ id }) => id === selected.id) : undefined;
   });

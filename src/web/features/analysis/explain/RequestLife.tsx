@@ -8,22 +8,22 @@ import type { LifeStage, RequestLife as Life } from '#protocol/why/request-life.
 import { durationText } from '#web/i18n/measure.ts';
 import { RequestLifeDrawing } from '#web/features/analysis/drawing/RequestLifeDrawing.tsx';
 import { requestLifeScene } from '#web/features/analysis/drawing/request-life-scene.ts';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import { useAnswer } from '#web/shared/hooks/use-answer.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
-import { useInspectWords } from '#web/shared/text/inspect-words.ts';
+import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
 function Waterfall({ life }: { readonly life: Life }): JSX.Element {
-  const words = useInspectWords().life;
+  const words = useInspectMessages().life;
   const { select, seek } = useActions();
   const [ref, size] = useSize<HTMLDivElement>();
-  const now = useView((state) => state.frame?.now ?? 0);
+  const now = useAppState((state) => state.frame?.now ?? 0);
   const lasting = life.stages.some((stage) => stage.to === undefined);
   const until = lasting ? now : 0;
   const scene = useMemo(() => requestLifeScene(life, until, Math.max(280, size.width)), [life, until, size.width]);
-  const selected = useView((state) => (state.selected?.type === 'event' ? state.selected.id : undefined));
-  const related = useView((state) => (state.pointed === undefined ? undefined : state.related));
+  const selected = useAppState((state) => (state.selected?.type === 'event' ? state.selected.id : undefined));
+  const related = useAppState((state) => (state.pointed === undefined ? undefined : state.related));
   const body = useRef<HTMLTableSectionElement>(null);
   const [active, setActive] = useState(0);
   const [focused, setFocused] = useState<number>();
@@ -95,7 +95,7 @@ function Waterfall({ life }: { readonly life: Life }): JSX.Element {
  * @param life the answer at the instant that is shown
  */
 function useWholeLife(id: number | undefined, life: Life | undefined): Life | undefined {
-  const looking = useView((state) => state.frame?.looking ?? false);
+  const looking = useAppState((state) => state.frame?.looking ?? false);
   const [whole, setWhole] = useState<Life>();
   if (life !== undefined && life !== whole && (!looking || whole?.id !== life.id || life.stages.length > whole.stages.length))
     setWhole(life);
@@ -107,10 +107,10 @@ function useWholeLife(id: number | undefined, life: Life | undefined): Life | un
  * is.
  */
 export function RequestLife(): JSX.Element {
-  const words = useInspectWords().life;
+  const words = useInspectMessages().life;
   const { explainer, select } = useActions();
-  const chosen = useView((state) => (state.selected?.type === 'request' ? state.selected.id : undefined));
-  const generation = useView((state) => state.frame?.run.generation ?? 0);
+  const chosen = useAppState((state) => (state.selected?.type === 'request' ? state.selected.id : undefined));
+  const generation = useAppState((state) => state.frame?.run.generation ?? 0);
   const [kept, setKept] = useState<{ readonly id: number; readonly generation: number }>();
   const [opened, setOpened] = useState(false);
   if (chosen !== undefined && (kept?.id !== chosen || kept.generation !== generation)) setKept({ id: chosen, generation });

@@ -6,14 +6,14 @@
 import type { JSX } from 'react';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyAnswer as Answer, WhyReason } from '#protocol/why/why.ts';
-import { instantText } from '#web/i18n/measure.ts';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { formatTime } from '#web/i18n/measure.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import { usePointing } from '#web/shared/hooks/use-pointing.ts';
 import { Unbroken } from '#web/shared/components/Unbroken.tsx';
 import { useAnswer } from '#web/shared/hooks/use-answer.ts';
 import { askedOutcome, outcomeAt } from '#web/features/analysis/explain/asked-outcome.ts';
 import { AskDecided } from '#web/features/analysis/explain/Decided.tsx';
-import { useWhyWords } from '#web/features/analysis/explain/why-words.ts';
+import { useExplainMessages } from '#web/features/analysis/explain/why-words.ts';
 import '#web/features/member/inspector.css';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
@@ -24,7 +24,7 @@ function selectionOf({ fact, event, at }: WhyReason): Selection | undefined {
 }
 
 function Text({ reason }: { readonly reason: WhyReason }): JSX.Element {
-  const { text, code, rule } = useWhyWords().reason(reason.fact);
+  const { text, code, rule } = useExplainMessages().reason(reason.fact);
   return (
     <>
       <Unbroken text={text} />
@@ -43,10 +43,10 @@ function Text({ reason }: { readonly reason: WhyReason }): JSX.Element {
 
 /** A reason with the instant of which it speaks, if that is not the one that is shown. */
 function Reason({ reason }: { readonly reason: WhyReason }): JSX.Element {
-  const why = useWhyWords();
+  const why = useExplainMessages();
   return (
     <>
-      {reason.of !== undefined && <span className="reason-time">{why.asOf(`${instantText(reason.of)} s`)} </span>}
+      {reason.of !== undefined && <span className="reason-time">{why.asOf(`${formatTime(reason.of)} s`)} </span>}
       <ReasonText reason={reason} />
     </>
   );
@@ -55,7 +55,7 @@ function Reason({ reason }: { readonly reason: WhyReason }): JSX.Element {
 /** What it says; one that is about an event is a button that goes there. */
 function ReasonText({ reason }: { readonly reason: WhyReason }): JSX.Element {
   const { select, seek } = useActions();
-  const why = useWhyWords();
+  const why = useExplainMessages();
   const selection = selectionOf(reason);
   const pointing = usePointing(selection);
   const { at } = reason;
@@ -70,7 +70,7 @@ function ReasonText({ reason }: { readonly reason: WhyReason }): JSX.Element {
     <button
       type="button"
       className="reason-text reason-link"
-      title={why.goThere(`${instantText(at)} s`)}
+      title={why.goThere(`${formatTime(at)} s`)}
       onClick={() => {
         select(selection);
         seek(at);
@@ -85,7 +85,7 @@ function ReasonText({ reason }: { readonly reason: WhyReason }): JSX.Element {
 }
 
 function Reasons({ answer }: { readonly answer: Answer }): JSX.Element {
-  const why = useWhyWords();
+  const why = useExplainMessages();
   if (answer.question.type === 'forgotten') return <p className="empty">{why.forgotten}</p>;
   if (answer.reasons.length === 0 && answer.chain.length === 0) return <p className="empty">{why.noReasons}</p>;
   return (
@@ -105,7 +105,7 @@ function Reasons({ answer }: { readonly answer: Answer }): JSX.Element {
           <ol>
             {answer.chain.map((reason, place) => (
               <li key={place}>
-                <span className="event-time">{reason.at === undefined ? '' : instantText(reason.at)}</span>
+                <span className="event-time">{reason.at === undefined ? '' : formatTime(reason.at)}</span>
                 <Reason reason={reason} />
               </li>
             ))}
@@ -119,13 +119,13 @@ function Reasons({ answer }: { readonly answer: Answer }): JSX.Element {
 const keyOf = (selection: Selection | undefined): string => (selection === undefined ? '' : JSON.stringify(selection));
 
 export function WhyAnswer(): JSX.Element {
-  const why = useWhyWords();
+  const why = useExplainMessages();
   const { explainer, letGo, seek } = useActions();
-  const selected = useView((state) => state.selected);
+  const selected = useAppState((state) => state.selected);
   const answer = useAnswer(keyOf(selected), () => explainer.why(selected));
-  const tape = useView((state) => state.tape);
-  const now = useView(({ frame }) => frame?.now ?? 0);
-  const isAsked = useView((state) => state.decided !== undefined);
+  const tape = useAppState((state) => state.tape);
+  const now = useAppState(({ frame }) => frame?.now ?? 0);
+  const isAsked = useAppState((state) => state.decided !== undefined);
   const asked = answer && askedOutcome(answer, selected, tape);
   return (
     <section className="why-answer" aria-label={why.title} aria-busy={answer === undefined}>
@@ -139,12 +139,12 @@ export function WhyAnswer(): JSX.Element {
               <button
                 type="button"
                 className="link-button mono"
-                title={why.goThere(`${instantText(selected.at)} s`)}
+                title={why.goThere(`${formatTime(selected.at)} s`)}
                 onClick={() => {
                   seek(selected.at);
                 }}
               >
-                {instantText(selected.at)}
+                {formatTime(selected.at)}
               </button>
             )}
             {selected !== undefined && (

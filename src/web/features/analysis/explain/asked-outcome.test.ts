@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 
 import { askedOutcome, outcomeAt } from '#web/features/analysis/explain/asked-outcome.ts';
-import type { TapeItem } from '#protocol/feed.ts';
+import type { TimelineItem } from '#protocol/feed.ts';
 
-const TERM: TapeItem = { type: 'term', term: 3, from: 10, leader: 'etcd-2', leaderFrom: 12, leaderTo: undefined };
+const TERM: TimelineItem = { type: 'term', term: 3, from: 10, leader: 'etcd-2', leaderFrom: 12, leaderTo: undefined };
 
 describe('what one can ask about when it was decided', () => {
   it('who leads a term, whichever way it is asked', () => {

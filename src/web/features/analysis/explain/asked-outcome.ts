@@ -4,14 +4,14 @@
  */
 
 import type { AskedOutcome } from '#protocol/why/decided.ts';
-import type { TapeItem } from '#protocol/feed.ts';
+import type { TimelineItem } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { WhyAnswer } from '#protocol/why/why.ts';
 
 export function askedOutcome(
   { question }: Pick<WhyAnswer, 'question'>,
   selected: Selection | undefined,
-  tape: readonly TapeItem[],
+  tape: readonly TimelineItem[],
 ): AskedOutcome | undefined {
   switch (question.type) {
     case 'leads':

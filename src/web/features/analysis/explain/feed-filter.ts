@@ -1,13 +1,13 @@
 /** Which events of the feed are wanted: by member, by what they are about, by words in their sentence. */
 
-import type { FeedFact, FeedItem } from '#protocol/feed.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
 export type FeedGroup = 'election' | 'log' | 'request' | 'fault';
 export const FEED_GROUPS: readonly FeedGroup[] = ['election', 'log', 'request', 'fault'];
 
 /** What stands under none of these was done to the cluster. */
-const GROUP: Readonly<Partial<Record<FeedFact['type'], FeedGroup>>> = {
+const GROUP: Readonly<Partial<Record<FeedEvent['type'], FeedGroup>>> = {
   'election-timeout': 'election',
   'became-follower': 'election',
   'became-pre-candidate': 'election',
@@ -50,7 +50,7 @@ export const isFiltering = ({ member, group, text }: FeedFilter): boolean =>
   member !== undefined || group !== undefined || text.trim() !== '';
 
 /** The events that a filter lets through, in their order. */
-export function filterFeed(feed: readonly FeedItem[], { member, group, text }: FeedFilter, words: Catalogue): readonly FeedItem[] {
+export function filterFeed(feed: readonly FeedItem[], { member, group, text }: FeedFilter, words: LocaleMessages): readonly FeedItem[] {
   const wanted = text
     .toLowerCase()
     .split(/\s+/)

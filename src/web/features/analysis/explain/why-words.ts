@@ -1,9 +1,9 @@
 /** The words of the why panel: loaded with it, not with the page. */
 
 import { chineseWhy } from '#web/i18n/zh-CN/cluster/why.ts';
-import { englishWhy, type WhyWords } from '#web/i18n/en/cluster/why.ts';
-import { useView } from '#web/shared/hooks/playground-context.ts';
+import { englishWhy, type ExplainMessages } from '#web/i18n/en/cluster/why.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
-export function useWhyWords(): WhyWords {
-  return useView((state) => state.language) === 'zh' ? chineseWhy : englishWhy;
+export function useExplainMessages(): ExplainMessages {
+  return useAppState((state) => state.language) === 'zh' ? chineseWhy : englishWhy;
 }

@@ -13,7 +13,7 @@ import { INCIDENT, incidentScene } from '#web/features/analysis/incident/drawing
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { EventList } from '#web/features/analysis/incident/EventList.tsx';
 import { Explanation } from '#web/features/analysis/incident/Explanation.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { FileInput } from '#web/shared/components/FileInput.tsx';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import '#web/shared/styles/share.css';
@@ -105,7 +105,7 @@ function PartChoice({ incident, words, onChoose }: PartProps & { readonly onChoo
 }
 
 function Told({ answer, words }: { readonly answer: NonNullable<IncidentState['answer']>; readonly words: Words }): JSX.Element {
-  const page = useWords();
+  const page = useMessages();
   const { incident: whole, quotes, passedOver } = answer;
   const [part, setPart] = useState(0);
   const incident = useMemo(() => partOf(whole, part), [whole, part]);
@@ -145,7 +145,7 @@ function Told({ answer, words }: { readonly answer: NonNullable<IncidentState['a
 }
 
 export function IncidentDialog({ incident }: { readonly incident: IncidentState }): JSX.Element {
-  const words = useView(({ language }) => language) === 'zh' ? chineseIncident : englishIncident;
+  const words = useAppState(({ language }) => language) === 'zh' ? chineseIncident : englishIncident;
   const { show } = useActions();
   const { files, part, answer } = incident;
   return (

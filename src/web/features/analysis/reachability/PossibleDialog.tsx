@@ -1,12 +1,12 @@
 /** "Can this happen?": one draws a state of a cluster and asks. */
 
 import { useState, type JSX } from 'react';
-import { HOLE, type Drawing } from '#analysis/reachability/drawing.ts';
+import { HOLE, type StateSketch } from '#analysis/reachability/drawing.ts';
 import { drawn, EXAMPLE_NAMES, EXAMPLES } from '#analysis/reachability/examples.ts';
 import { chinesePossible } from '#web/i18n/zh-CN/learning/possible.ts';
 import { englishPossible } from '#web/i18n/en/learning/possible.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import { withCommitted, withoutEntry, withTerm, type Cell } from '#web/features/analysis/reachability/edit-drawing.ts';
 import { StateAnswer } from '#web/features/analysis/reachability/StateAnswer.tsx';
 import { StateGrid } from '#web/features/analysis/reachability/StateGrid.tsx';
@@ -14,7 +14,7 @@ import '#web/shared/styles/share.css';
 import '#web/features/analysis/reachability/possible.css';
 
 interface ToolsProps {
-  readonly drawing: Drawing;
+  readonly drawing: StateSketch;
   readonly chosen: Cell | undefined;
   readonly words: typeof englishPossible;
 }
@@ -25,7 +25,7 @@ function EntryTools({ drawing, chosen, words }: ToolsProps): JSX.Element {
   const member = drawing[chosen?.member ?? 0];
   const term = member?.log?.[chosen?.entry ?? 0];
   if (chosen === undefined || member === undefined || term === undefined) return <p className="quiet state-tools">{words.noneChosen}</p>;
-  const tool = (text: string, label: string, next: Drawing, isPressed?: boolean): JSX.Element => (
+  const tool = (text: string, label: string, next: StateSketch, isPressed?: boolean): JSX.Element => (
     <button type="button" className="button" aria-label={label} aria-pressed={isPressed} onClick={() => draw(next)}>
       {text}
     </button>
@@ -43,8 +43,8 @@ function EntryTools({ drawing, chosen, words }: ToolsProps): JSX.Element {
 }
 
 export function PossibleDialog(): JSX.Element {
-  const words = useView(({ language }) => language) === 'zh' ? chinesePossible : englishPossible;
-  const { drawing, about, answer } = useView((state) => state.possible);
+  const words = useAppState(({ language }) => language) === 'zh' ? chinesePossible : englishPossible;
+  const { drawing, about, answer } = useAppState((state) => state.possible);
   const { draw, drawPresent, askPossible } = useActions();
   const [chosen, setChosen] = useState<Cell>();
   const refusal = typeof answer === 'object' && answer.type === 'impossible' ? answer : undefined;

@@ -1,7 +1,7 @@
 /** A drawn state as rows of entries; by keyboard, by mouse and by finger. */
 
 import type { JSX, KeyboardEvent } from 'react';
-import { ENTRIES_MAX, HOLE, TERM_MAX, type Drawing, type DrawnMember } from '#analysis/reachability/drawing.ts';
+import { ENTRIES_MAX, HOLE, TERM_MAX, type StateSketch, type DrawnMember } from '#analysis/reachability/drawing.ts';
 import type { englishPossible } from '#web/i18n/en/learning/possible.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import {
@@ -18,20 +18,20 @@ import {
 } from '#web/features/analysis/reachability/edit-drawing.ts';
 
 interface GridProps {
-  readonly drawing: Drawing;
+  readonly drawing: StateSketch;
   readonly words: typeof englishPossible;
   /** What breaks a rule, by the name of its member; entry 0 is that it leads. */
   readonly broken: readonly { readonly name: string; readonly entry: number }[];
   readonly chosen: Cell | undefined;
   readonly onChoose: (cell: Cell) => void;
-  readonly onChange: (drawing: Drawing) => void;
+  readonly onChange: (drawing: StateSketch) => void;
 }
 
 const cellOf = (grid: Element | null, { member, entry }: Cell): HTMLElement | null =>
   grid?.querySelector<HTMLElement>(`[data-cell="${member} ${entry}"]`) ?? null;
 
 /** What a key does to an entry; undefined: nothing. */
-function keyed(key: string, drawing: Drawing, cell: Cell): Drawing | undefined {
+function keyed(key: string, drawing: StateSketch, cell: Cell): StateSketch | undefined {
   const term = drawing[cell.member]?.log?.[cell.entry] ?? 0;
   if (/^\d$/.test(key)) return withTerm(drawing, cell, key === '0' ? 10 : Number(key));
   if (key === '+' || key === '=') return withTerm(drawing, cell, term + 1);
@@ -57,7 +57,7 @@ function Role({
 }: Pick<GridProps, 'drawing' | 'words' | 'onChange'> & { readonly member: DrawnMember; readonly at: number }): JSX.Element {
   const most = Math.min(TERM_MAX, Math.max(1, ...drawing.flatMap(({ log = [], leads = 0, term = 0 }) => [leads, term, ...log])) + 1);
   const { leads, term, log } = member;
-  const choose = (value: string): Drawing => {
+  const choose = (value: string): StateSketch => {
     if (value === 'any' || value === 'unknown') return withRole(drawing, at, value);
     return value.startsWith('in ') ? withOwnTerm(drawing, at, Number(value.slice(3))) : withRole(drawing, at, Number(value));
   };

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { memberLine } from '#analysis/reachability/answer-text.ts';
-import type { Drawing } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/drawing.ts';
 import { drawn } from '#analysis/reachability/examples.ts';
 import { readDrawing } from '#analysis/reachability/read-drawing.ts';
 import {
@@ -17,7 +17,7 @@ import {
   withTerm,
 } from '#web/features/analysis/reachability/edit-drawing.ts';
 
-const lines = (drawing: Drawing): readonly string[] => drawing.map(memberLine);
+const lines = (drawing: StateSketch): readonly string[] => drawing.map(memberLine);
 const START = drawn('S1 leader 3: 1 2* 3\nS3: 1');
 
 describe('a drawn state', () => {
@@ -50,7 +50,7 @@ describe('a drawn state', () => {
     const change = fc.tuple(fc.nat(8), fc.nat(8), fc.nat(19), fc.nat(25));
     fc.assert(
       fc.property(fc.array(change, { maxLength: 60 }), (changes) => {
-        let state: Drawing = START;
+        let state: StateSketch = START;
         for (const [what, place, entry, term] of changes) {
           const member = place % state.length;
           const length = state[member]?.log?.length ?? 0;

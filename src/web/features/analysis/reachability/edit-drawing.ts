@@ -1,6 +1,14 @@
 /** Changes of a drawn state, each of which gives another one. */
 
-import { ENTRIES_MAX, HOLE, MEMBERS_MAX, TERM_MAX, unknownMember, type Drawing, type DrawnMember } from '#analysis/reachability/drawing.ts';
+import {
+  ENTRIES_MAX,
+  HOLE,
+  MEMBERS_MAX,
+  TERM_MAX,
+  unknownMember,
+  type StateSketch,
+  type DrawnMember,
+} from '#analysis/reachability/drawing.ts';
 
 /** An entry of a member, both counted from 0. */
 export interface Cell {
@@ -8,7 +16,7 @@ export interface Cell {
   readonly entry: number;
 }
 
-function change(drawing: Drawing, member: number, by: (one: DrawnMember, log: readonly number[]) => Partial<DrawnMember>): Drawing {
+function change(drawing: StateSketch, member: number, by: (one: DrawnMember, log: readonly number[]) => Partial<DrawnMember>): StateSketch {
   return drawing.map((one, at) => (at === member ? { ...one, ...by(one, one.log ?? []) } : one));
 }
 
@@ -22,22 +30,22 @@ function tidy(log: readonly number[], committed: number): Partial<DrawnMember> {
 }
 
 /** @param term {@link HOLE}: the entry is missing */
-export const withTerm = (drawing: Drawing, { member, entry }: Cell, term: number): Drawing =>
+export const withTerm = (drawing: StateSketch, { member, entry }: Cell, term: number): StateSketch =>
   change(drawing, member, ({ committed }, log) => tidy(log.with(entry, term <= HOLE ? HOLE : Math.min(TERM_MAX, term)), committed));
 
-export const withoutEntry = (drawing: Drawing, { member, entry }: Cell): Drawing =>
+export const withoutEntry = (drawing: StateSketch, { member, entry }: Cell): StateSketch =>
   change(drawing, member, ({ committed }, log) => tidy(log.toSpliced(entry, 1), entry < committed ? committed - 1 : committed));
 
 /** Committed up to an entry; or up to the one before it, if it was so already. */
-export const withCommitted = (drawing: Drawing, { member, entry }: Cell): Drawing =>
+export const withCommitted = (drawing: StateSketch, { member, entry }: Cell): StateSketch =>
   change(drawing, member, ({ committed }, log) => tidy(log, committed === entry + 1 ? entry : entry + 1));
 
 /** One more entry, of the same term as the last. */
-export const withEntry = (drawing: Drawing, member: number): Drawing =>
+export const withEntry = (drawing: StateSketch, member: number): StateSketch =>
   change(drawing, member, ({ leads }, log) => (log.length < ENTRIES_MAX ? { log: [...log, log.at(-1) ?? leads ?? 1] } : {}));
 
 /** @param role a term that it leads, `any`: it may lead or not, `unknown`: its log may be any */
-export const withRole = (drawing: Drawing, member: number, role: number | 'any' | 'unknown'): Drawing =>
+export const withRole = (drawing: StateSketch, member: number, role: number | 'any' | 'unknown'): StateSketch =>
   change(drawing, member, (_one, log) =>
     role === 'unknown'
       ? { leads: undefined, term: undefined, log: undefined, committed: 0 }
@@ -45,12 +53,13 @@ export const withRole = (drawing: Drawing, member: number, role: number | 'any' 
   );
 
 /** It is in this term, whether it leads or not. */
-export const withOwnTerm = (drawing: Drawing, member: number, term: number): Drawing =>
+export const withOwnTerm = (drawing: StateSketch, member: number, term: number): StateSketch =>
   change(drawing, member, () => ({ leads: undefined, term }));
 
-export const withDeath = (drawing: Drawing, member: number, isDead: boolean): Drawing => change(drawing, member, () => ({ isDead }));
+export const withDeath = (drawing: StateSketch, member: number, isDead: boolean): StateSketch =>
+  change(drawing, member, () => ({ isDead }));
 
-export function withMember(drawing: Drawing): Drawing {
+export function withMember(drawing: StateSketch): StateSketch {
   const names = new Set(drawing.map(({ name }) => name));
   let number = 1;
   while (names.has(`S${number}`)) number++;
@@ -58,4 +67,5 @@ export function withMember(drawing: Drawing): Drawing {
 }
 
 /** The last one stays. */
-export const withoutMember = (drawing: Drawing, member: number): Drawing => (drawing.length > 1 ? drawing.toSpliced(member, 1) : drawing);
+export const withoutMember = (drawing: StateSketch, member: number): StateSketch =>
+  drawing.length > 1 ? drawing.toSpliced(member, 1) : drawing;

@@ -8,12 +8,12 @@ import { SAFETY_GROUPS, type SafetyGroup, type SafetyView } from '#protocol/safe
 import { OPERATIONS_MAX } from '#protocol/why/operations.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { clientName } from '#web/shared/text/client-name.ts';
 import { useAnswer } from '#web/shared/hooks/use-answer.ts';
 import { useSize } from '#web/shared/hooks/use-size.ts';
 import { AskDecided, DecidedPanel } from '#web/features/analysis/explain/Decided.tsx';
-import { useInspectWords } from '#web/shared/text/inspect-words.ts';
+import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
 import '#web/features/analysis/safety/safety.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
 
@@ -23,8 +23,8 @@ const MARKS = { holds: '✓', violated: '✕', unchecked: '·' } as const;
 const REACH = 60_000_000;
 
 function Property({ view }: { readonly view: SafetyView }): JSX.Element {
-  const words = useInspectWords().safety;
-  const { clauses } = useWords();
+  const words = useInspectMessages().safety;
+  const { clauses } = useMessages();
   const { seek } = useActions();
   const { name, meaning, source } = words.property(view.property);
   const { violation } = view;
@@ -76,11 +76,11 @@ function Property({ view }: { readonly view: SafetyView }): JSX.Element {
 }
 
 function History(): JSX.Element {
-  const inspect = useInspectWords().safety;
-  const words = useWords();
+  const inspect = useInspectMessages().safety;
+  const words = useMessages();
   const { explainer } = useActions();
   const [ref, size] = useSize<HTMLDivElement>();
-  const now = useView((state) => state.frame?.now ?? 0);
+  const now = useAppState((state) => state.frame?.now ?? 0);
   const known = useAnswer('operations', () => explainer.operations({ from: Math.max(0, now - REACH), to: now }));
   const operations = useMemo(() => known?.operations ?? [], [known]);
   const end = Math.max(1, ...operations.map(({ invokedAt, returnedAt }) => returnedAt ?? Math.max(invokedAt + 1, now)));
@@ -119,9 +119,9 @@ function History(): JSX.Element {
 const NONE: readonly SafetyView[] = [];
 
 export function SafetyTab(): JSX.Element {
-  const words = useInspectWords().safety;
+  const words = useInspectMessages().safety;
   const { say } = useActions();
-  const safety = useView((state) => state.frame?.safety) ?? NONE;
+  const safety = useAppState((state) => state.frame?.safety) ?? NONE;
   const broken = safety.filter((view) => view.state === 'violated');
   const checks = safety.reduce((sum, view) => sum + view.checks, 0);
   return (

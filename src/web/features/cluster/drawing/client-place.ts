@@ -1,7 +1,7 @@
 /** Where clients stand: in a column beside the ring, in a row below it, or where a low and narrow stage has room. */
 
 import type { ClientView, MemberView } from '#protocol/frame.ts';
-import { isVisitor } from '#web/i18n/visitor.ts';
+import { isUser } from '#web/i18n/visitor.ts';
 import { overlapsLabel } from '#web/features/cluster/drawing/member-label.ts';
 import { round, rounded, towards, type Point } from '#web/shared/drawing/point.ts';
 import { COMPACT_WIDTH, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
@@ -10,7 +10,7 @@ import {
   discBox,
   LABEL_LINE,
   overlap,
-  STAGE_TYPE,
+  CLUSTER_VIEW_TYPE,
   textBox,
   touchesDisc,
   type Box,
@@ -73,7 +73,9 @@ function edgePlaces(ring: RingLayout, shapes: readonly MemberShape[], clients: r
     shapes.every(
       ({ place: at, radius, label, member }) =>
         !overlap(box, discBox(at, radius + RING_GAP)) &&
-        [0, LABEL_LINE].every((down) => !overlap(box, textBox({ ...label, y: label.y + down }, `${member.name}  `, STAGE_TYPE.page.name))),
+        [0, LABEL_LINE].every(
+          (down) => !overlap(box, textBox({ ...label, y: label.y + down }, `${member.name}  `, CLUSTER_VIEW_TYPE.page.name)),
+        ),
     );
   const nameWidth = characterOf(ring) * Math.max(CHARACTERS.least, ...clients.map(({ name }) => name.length));
   const roomy = all.filter((place) => isFree(clientBox(place)));
@@ -121,7 +123,7 @@ function isEndpoint(member: MemberView, endpoint: string | undefined): boolean {
 function charactersOf(label: LabelPlace, ring: RingLayout, shapes: readonly MemberShape[], others: readonly Point[]): number {
   const at = { ...label, y: label.y + ACTIVITY_DROP };
   const isFree = (characters: number): boolean => {
-    const box = textBox(at, 'x'.repeat(characters), ring.bare ? STAGE_TYPE.bare.line : ACTIVITY_TYPE);
+    const box = textBox(at, 'x'.repeat(characters), ring.bare ? CLUSTER_VIEW_TYPE.bare.line : ACTIVITY_TYPE);
     return (
       box.right <= ring.width - 4 &&
       !others.some((other) => overlap(box, clientBox(other))) &&
@@ -138,7 +140,7 @@ function charactersOf(label: LabelPlace, ring: RingLayout, shapes: readonly Memb
 
 /** As many as there is room for, in their order; those that do nothing give way first, the visitor before others. */
 function shownClients(ring: RingLayout, clients: readonly ClientView[], places = CLIENTS_MAX): readonly ClientView[] {
-  const rank = ({ activity, name }: ClientView): number => (activity !== undefined ? 0 : isVisitor(name) ? 2 : 1);
+  const rank = ({ activity, name }: ClientView): number => (activity !== undefined ? 0 : isUser(name) ? 2 : 1);
   const wanted = clients.toSorted((a, b) => rank(a) - rank(b)).slice(0, Math.min(places, CLIENTS_MAX));
   const widest = ROW.mark + characterOf(ring) * Math.max(0, ...wanted.map(({ name }) => name.length));
   const shown = ring.compact ? wanted.slice(0, Math.max(ROW_MIN, Math.floor(ring.width / widest))) : wanted;

@@ -29,7 +29,7 @@ export interface CutRun {
 }
 
 /** How far out a cut begins and ends, in radii of the ring; the plainest first. */
-const OUTSIDE = [1.36, 1.22, 1.5];
+const EXTERNAL = [1.36, 1.22, 1.5];
 /** Where between its two neighbours it begins and ends, in parts of what lies between them; the middle first. */
 const SHIFTS = [0, -0.13, 0.13, -0.26, 0.26, -0.38, 0.38];
 /** Where it passes between the last of the run and the first of the rest, along its axis. */
@@ -104,7 +104,7 @@ function* candidates(ring: RingLayout, run: CutRun, total: number): Generator<Ca
   const axis = (run.from + run.to) / 2;
   const last = Math.cos((Math.PI * (run.count - 1)) / total);
   const next = Math.cos((Math.PI * (run.count + 1)) / total);
-  for (const [o, outside] of OUTSIDE.entries())
+  for (const [o, outside] of EXTERNAL.entries())
     for (const [d, depth] of DEPTHS.entries())
       for (const first of SHIFTS)
         for (const second of SHIFTS) {

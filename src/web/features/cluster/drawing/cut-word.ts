@@ -5,7 +5,7 @@ import type { CutShape } from '#web/features/cluster/drawing/cut-line.ts';
 import { overlapsLabel } from '#web/features/cluster/drawing/member-label.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import type { RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
-import { crownBox, discBox, overlap, STAGE_TYPE, textBox, touchesDisc } from '#web/features/cluster/drawing/stage-boxes.ts';
+import { crownBox, discBox, overlap, CLUSTER_VIEW_TYPE, textBox, touchesDisc } from '#web/features/cluster/drawing/stage-boxes.ts';
 import { RING_GAP, type MemberShape } from '#web/features/cluster/drawing/stage-shape.ts';
 
 /** So far a word moves from the end of its cut at a time, px. */
@@ -14,8 +14,8 @@ const WORD_SHIFT = 18;
 /** The cut with its word at the first free place around its ends. */
 export function placeWord(cut: CutShape, shapes: readonly MemberShape[], clients: readonly ClientShape[], ring: RingLayout): CutShape {
   const isFree = (label: CutShape['label']): boolean => {
-    const box = textBox(label, 'cut', STAGE_TYPE.bare.line);
-    const ofClients = clients.flatMap(({ place, label }) => [discBox(place, 12), textBox(label, 'you', STAGE_TYPE.page.name)]);
+    const box = textBox(label, 'cut', CLUSTER_VIEW_TYPE.bare.line);
+    const ofClients = clients.flatMap(({ place, label }) => [discBox(place, 12), textBox(label, 'you', CLUSTER_VIEW_TYPE.page.name)]);
     return (
       !ofClients.some((other) => overlap(box, other)) &&
       shapes.every(

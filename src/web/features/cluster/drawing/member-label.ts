@@ -3,7 +3,15 @@
 import type { MemberView } from '#protocol/frame.ts';
 import { round, type Point } from '#web/shared/drawing/point.ts';
 import { ringAngle, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
-import { crownBox, LABEL_LINE, overlap, STAGE_TYPE, textBox, touchesDisc, type Box } from '#web/features/cluster/drawing/stage-boxes.ts';
+import {
+  crownBox,
+  LABEL_LINE,
+  overlap,
+  CLUSTER_VIEW_TYPE,
+  textBox,
+  touchesDisc,
+  type Box,
+} from '#web/features/cluster/drawing/stage-boxes.ts';
 import { crownAbove, RING_GAP, type LabelPlace, type MemberShape } from '#web/features/cluster/drawing/stage-shape.ts';
 
 /** A member on the ring without its words. */
@@ -78,7 +86,7 @@ function otherLabels(ring: RingLayout, { place, radius }: Disc): readonly LabelP
 /** The members with their names. Where many stand close together each name takes a place of its own that is free. */
 export function placeNames(ring: RingLayout, discs: readonly Disc[], cutLeft: boolean): readonly NamedDisc[] {
   const placed: NamedDisc[] = [];
-  const type = ring.flat || ring.bare ? STAGE_TYPE.bare.name : STAGE_TYPE.page.name;
+  const type = ring.flat || ring.bare ? CLUSTER_VIEW_TYPE.bare.name : CLUSTER_VIEW_TYPE.page.name;
   discs.forEach((disc, at) => {
     const usual = usualLabel(ring, disc.place, at, discs.length, disc.radius, cutLeft);
     const isFree = (label: LabelPlace): boolean => {
@@ -101,7 +109,7 @@ const USUAL_LINE = 'no quorum';
 
 /** A member's label as boxes: its name and, where they fit, the two lines below it. */
 export function labelBoxes({ label, member }: NamedDisc, crowded: boolean): readonly Box[] {
-  const type = STAGE_TYPE.bare;
+  const type = CLUSTER_VIEW_TYPE.bare;
   const lines = crowded ? [] : [1, 2];
   return [
     textBox(label, member.name, type.name),

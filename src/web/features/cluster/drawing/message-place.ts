@@ -2,7 +2,7 @@
 
 import type { CrowdView, MessageView } from '#protocol/frame.ts';
 import { aside, between, round, towards, type Point } from '#web/shared/drawing/point.ts';
-import { type StageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import { type ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
 import { RING_GAP } from '#web/features/cluster/drawing/stage-shape.ts';
 
 /** Shapes that messages are drawn with; several kinds share one. */
@@ -102,7 +102,7 @@ export interface PlaceOptions {
  * crossed out, until it would have arrived.
  */
 export function placeMessages(
-  scene: StageScene,
+  scene: ClusterViewScene,
   { messages, crowd }: { readonly messages: readonly MessageView[]; readonly crowd: readonly CrowdView[] },
   now: number,
   options: PlaceOptions,

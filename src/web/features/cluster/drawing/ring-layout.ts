@@ -68,7 +68,7 @@ const BARE_LINES_HEIGHT = 225;
 const BARE_COMPACT_LINES_HEIGHT = 440;
 
 /** The least height (px) of a stage on which nothing lies over something else. */
-export function leastStageHeight(count: number, width: number, { bare = false }: RingOptions = {}): number {
+export function leastClusterViewHeight(count: number, width: number, { bare = false }: RingOptions = {}): number {
   if (bare) return BARE_HEIGHT;
   if (width > 0 && width < COMPACT_WIDTH) return count <= FEW ? 318 : width < 340 ? 396 : 358;
   return count <= FEW ? 208 : 254;
@@ -83,7 +83,7 @@ const BARE_WIDTH = { few: 410, more: 470, many: 500, compact: 320, wide: 720 } a
 const LEAST_WIDTH = 298;
 
 function hasRoom(count: number, width: number, height: number, { bare = false }: RingOptions): boolean {
-  if (!bare) return width >= LEAST_WIDTH && height >= leastStageHeight(count, width);
+  if (!bare) return width >= LEAST_WIDTH && height >= leastClusterViewHeight(count, width);
   if (count >= MANY) return width >= BARE_WIDTH.many && height >= BARE_HEIGHT;
   if (height >= COMPACT_HEIGHT) return width >= BARE_WIDTH.compact;
   return width >= (count <= FEW ? BARE_WIDTH.few : BARE_WIDTH.more) && height >= BARE_HEIGHT;

@@ -10,16 +10,16 @@ import { touchedBy } from '#web/features/cluster/drawing/cut-path.ts';
 import {
   crownBox,
   discBox,
-  keptOnStage,
+  keptOnClusterView,
   LABEL_LINE,
   overlap,
-  STAGE_TYPE,
+  CLUSTER_VIEW_TYPE,
   textBox,
   touchesDisc,
   type Box,
 } from '#web/features/cluster/drawing/stage-boxes.ts';
-import { fittingScale, leastStageHeight } from '#web/features/cluster/drawing/ring-layout.ts';
-import { stageScene, type StageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import { fittingScale, leastClusterViewHeight } from '#web/features/cluster/drawing/ring-layout.ts';
+import { clusterViewScene, type ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
 import { sampleMember, sampleMembers } from '#web/shared/testing/samples.ts';
 
 interface Named {
@@ -34,8 +34,8 @@ const RING = 9;
 const PHONE_TOOLS = { left: 8, bottom: 52 } as const;
 
 /** Every member may lead, so each has its crown; each has the lines that a lonely leader has. */
-function boxesOf(scene: StageScene, bare: boolean, lines: readonly string[]): readonly Named[] {
-  const type = bare ? STAGE_TYPE.bare : STAGE_TYPE.page;
+function boxesOf(scene: ClusterViewScene, bare: boolean, lines: readonly string[]): readonly Named[] {
+  const type = bare ? CLUSTER_VIEW_TYPE.bare : CLUSTER_VIEW_TYPE.page;
   const shown = scene.ring.crowded ? [] : lines;
   return [
     ...scene.members.flatMap(({ member, label, place, crown }) => [
@@ -62,7 +62,7 @@ function boxesOf(scene: StageScene, bare: boolean, lines: readonly string[]): re
   ];
 }
 
-function clashes(scene: StageScene, bare: boolean, lines: readonly string[]): readonly string[] {
+function clashes(scene: ClusterViewScene, bare: boolean, lines: readonly string[]): readonly string[] {
   const boxes = boxesOf(scene, bare, lines);
   const ofText = boxes.flatMap((a, at) => boxes.slice(at + 1).flatMap((b) => (overlap(a.box, b.box) ? [`${a.name} / ${b.name}`] : [])));
   const onDiscs = boxes.flatMap(({ name, box }) =>
@@ -83,7 +83,7 @@ function clashes(scene: StageScene, bare: boolean, lines: readonly string[]): re
 /** What a client does may be longer than there is room for. */
 const LONG = 'watch --prefix --prev-kv /registry/pods';
 
-function sceneOf(count: number, width: number, height: number, { bare = false, alone = 0, busy = true } = {}): StageScene {
+function sceneOf(count: number, width: number, height: number, { bare = false, alone = 0, busy = true } = {}): ClusterViewScene {
   const members = Array.from({ length: count }, (_, at) => sampleMember(at + 1));
   const names = members.map(({ name }) => name);
   const frame: Pick<Frame, 'members' | 'clients' | 'links' | 'partition'> = {
@@ -97,7 +97,7 @@ function sceneOf(count: number, width: number, height: number, { bare = false, a
     links: [],
     partition: alone === 0 ? [] : [names.slice(0, alone), names.slice(alone)],
   };
-  return stageScene(frame, width, height, { bare });
+  return clusterViewScene(frame, width, height, { bare });
 }
 
 /**
@@ -144,7 +144,7 @@ describe.each([
   it.each([1, 2, 3])('of %i members do not overlap on the lowest stages: a phone on its side, a phone with branches', (count) => {
     expect(clashes(sceneOf(count, 624, 208), false, lines).join('\n')).toBe('');
     for (const width of [358, 298])
-      expect(clashes(sceneOf(count, width, leastStageHeight(count, width)), false, lines).join('\n')).toBe('');
+      expect(clashes(sceneOf(count, width, leastClusterViewHeight(count, width)), false, lines).join('\n')).toBe('');
   });
 
   it.each([1, 3, 5, 7].flatMap((count) => ROOMS.map(([width, height]) => [count, width, height] as const)))(
@@ -181,15 +181,15 @@ it('clients are drawn with what they do where there is room, and the idle visito
     expect(sceneOf(3, width, height).clients.map(({ characters }) => characters >= 4)).toEqual([true, true]);
   // A lesson on a phone speaks of its own clients.
   const clients = ['you', 'quick', 'certain'].map((name) => ({ name, frozen: false, activity: undefined, endpoint: undefined }));
-  const low = stageScene({ members: sampleMembers(5), clients, links: [], partition: [] }, 368, 190, { bare: true });
+  const low = clusterViewScene({ members: sampleMembers(5), clients, links: [], partition: [] }, 368, 190, { bare: true });
   expect(low.clients.map(({ client }) => client.name)).toEqual(['quick', 'certain']);
 });
 
 it('the faults of a member end before the edge of the stage', () => {
   const faults = 'disk 300 ms · torn write';
-  expect(keptOnStage(faults, { x: 320, y: 0, anchor: 'start' }, 15, 420)).toBe('disk 300 …');
-  expect(keptOnStage(faults, { x: 60, y: 0, anchor: 'middle' }, 12, 420)).toBe('disk 300 ms · t…');
-  expect(keptOnStage(faults, { x: 320, y: 0, anchor: 'end' }, 15, 420)).toBe(faults);
+  expect(keptOnClusterView(faults, { x: 320, y: 0, anchor: 'start' }, 15, 420)).toBe('disk 300 …');
+  expect(keptOnClusterView(faults, { x: 60, y: 0, anchor: 'middle' }, 12, 420)).toBe('disk 300 ms · t…');
+  expect(keptOnClusterView(faults, { x: 320, y: 0, anchor: 'end' }, 15, 420)).toBe(faults);
 });
 
 it('a stage is scaled as little as its place demands', () => {
@@ -220,7 +220,7 @@ function touchedByCuts(count: number, width: number, height: number): readonly s
   return runs.flatMap(([first, length]) => {
     const side = Array.from({ length }, (_, at) => names[(first + at) % count] ?? '');
     const partition = [side, names.filter((name) => !side.includes(name))];
-    const { cuts, members: shapes, ring } = stageScene({ members, clients: [], links: [], partition }, width, height);
+    const { cuts, members: shapes, ring } = clusterViewScene({ members, clients: [], links: [], partition }, width, height);
     return cuts.flatMap(({ curve }) =>
       touchedBy(curve, shapes, ring.crowded).flatMap(({ name, part }) =>
         part === 'line' ? [] : [`the cut of ${side.join(' and ')} touches the ${part} of ${name}`],
@@ -264,11 +264,11 @@ it.each([
     activity: ':51234 grpc-go/1.33.3',
     endpoint: `etcd-${at + 1}`,
   }));
-  const { clients } = stageScene({ members: sampleMembers(3), clients: [...idle, ...busy], links: [], partition: [] }, width, height);
+  const { clients } = clusterViewScene({ members: sampleMembers(3), clients: [...idle, ...busy], links: [], partition: [] }, width, height);
   expect(clients.map(({ client }) => client).slice(-3)).toEqual(busy);
   const boxes = clients.map(({ client, place, label, characters, nameCharacters }) => [
     discBox(place, 10),
-    textBox(label, client.name.slice(0, nameCharacters), STAGE_TYPE.page.line),
+    textBox(label, client.name.slice(0, nameCharacters), CLUSTER_VIEW_TYPE.page.line),
     textBox({ ...label, y: label.y + 17 }, client.activity?.slice(0, characters) ?? '', 13),
   ]);
   expect(boxes.flat().filter(({ left, right }) => left < 0 || right > width)).toEqual([]);

@@ -17,7 +17,7 @@ export interface Box {
 /**
  * Type of the stage, px: on a page, and as a room is shown it (before it is enlarged). The style sheets say the same.
  */
-export const STAGE_TYPE = { page: { name: 16, line: 14, fault: 12 }, bare: { name: 20, line: 15, fault: 15 } } as const;
+export const CLUSTER_VIEW_TYPE = { page: { name: 16, line: 14, fault: 12 }, bare: { name: 20, line: 15, fault: 15 } } as const;
 /** From one line of a label to the next, px. */
 export const LABEL_LINE = 18;
 
@@ -42,7 +42,7 @@ export function textBox(at: LabelPlace, text: string, size: number): Box {
 }
 
 /** A monospaced line at `at`, shortened where it would leave a stage of that width. */
-export function keptOnStage(text: string, at: LabelPlace, size: number, width: number): string {
+export function keptOnClusterView(text: string, at: LabelPlace, size: number, width: number): string {
   const room = (at.anchor === 'start' ? width - at.x : at.anchor === 'end' ? at.x : 2 * Math.min(at.x, width - at.x)) - 4;
   const fits = (part: readonly string[]): boolean => textWidth(part.join(''), size, 'mono') <= room;
   const kept = [...text];

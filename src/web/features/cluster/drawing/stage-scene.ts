@@ -13,7 +13,7 @@ import { between, round, rounded } from '#web/shared/drawing/point.ts';
 import { layOutRing, type RingLayout, type RingOptions } from '#web/features/cluster/drawing/ring-layout.ts';
 import type { MemberShape } from '#web/features/cluster/drawing/stage-shape.ts';
 
-export interface StageScene {
+export interface ClusterViewScene {
   readonly ring: RingLayout;
   readonly members: readonly MemberShape[];
   readonly links: readonly LinkShape[];
@@ -31,12 +31,12 @@ const NOTES_MAX = 2;
 const NOTE_INWARDS = 0.3;
 
 /** The stage of a frame at `width` × `height` px. */
-export function stageScene(
+export function clusterViewScene(
   frame: Pick<Frame, 'members' | 'clients' | 'links' | 'partition'>,
   width: number,
   height: number,
   options: RingOptions = {},
-): StageScene {
+): ClusterViewScene {
   const { members, partition } = frame;
   const ring = layOutRing(members.length, width, height, options);
   const names = members.map((member) => member.name);

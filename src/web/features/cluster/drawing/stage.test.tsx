@@ -7,13 +7,13 @@ import { MemberDrawing, timerArc, timerLeft } from '#web/features/cluster/drawin
 import { BundleDrawing, MessageDrawing } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import { BUNDLE_FROM, placeMessages } from '#web/features/cluster/drawing/message-place.ts';
 import { layOutRing } from '#web/features/cluster/drawing/ring-layout.ts';
-import { stageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import { clusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
 import { crownAbove } from '#web/features/cluster/drawing/stage-shape.ts';
 import { sampleMember as member, sampleMembers as members, sampleMessage as message } from '#web/shared/testing/samples.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
 const sceneOf = (count: number, width = 1000, height = 600) =>
-  stageScene({ members: members(count), clients: [], links: [], partition: [] }, width, height);
+  clusterViewScene({ members: members(count), clients: [], links: [], partition: [] }, width, height);
 const bothWays = (from: string, to: string, setting: { readonly cut: boolean; readonly note: string }) => [
   { from, to, ...setting },
   { from: to, to: from, ...setting },
@@ -66,7 +66,7 @@ describe('the ring', () => {
   });
 
   it('draws a link between every two members, dotted where it is severed', () => {
-    const scene = stageScene(
+    const scene = clusterViewScene(
       { members: members(5), clients: [], links: bothWays('etcd-1', 'etcd-3', { cut: true, note: '' }), partition: [] },
       1000,
       600,
@@ -78,7 +78,8 @@ describe('the ring', () => {
   it('links a client to the member that it talks to, by name or by URL', () => {
     const client = (endpoint: string | undefined) => ({ name: 'you', frozen: false, activity: 'put a b', endpoint });
     const linked = (endpoint: string | undefined): boolean =>
-      stageScene({ members: members(3), clients: [client(endpoint)], links: [], partition: [] }, 1000, 600).clients[0]?.link !== undefined;
+      clusterViewScene({ members: members(3), clients: [client(endpoint)], links: [], partition: [] }, 1000, 600).clients[0]?.link !==
+      undefined;
     expect(['etcd-2', '127.0.0.1:2479', 'http://localhost:2479', undefined, '127.0.0.1:9'].map(linked)).toEqual([
       true,
       true,
@@ -93,7 +94,7 @@ describe('the ring', () => {
       ['etcd-1', 'etcd-2'],
       ['etcd-3', 'etcd-4', 'etcd-5'],
     ];
-    const scene = stageScene({ members: members(5), clients: [], links: [], partition }, 1000, 600);
+    const scene = clusterViewScene({ members: members(5), clients: [], links: [], partition }, 1000, 600);
     expect(scene.links.filter((link) => link.severed)).toHaveLength(6);
   });
 });
@@ -101,7 +102,7 @@ describe('the ring', () => {
 describe('a cut', () => {
   const ring = layOutRing(5, 1000, 600);
   const names = members(5).map((each) => each.name);
-  const shapes = stageScene({ members: members(5), clients: [], links: [], partition: [] }, 1000, 600).members;
+  const shapes = clusterViewScene({ members: members(5), clients: [], links: [], partition: [] }, 1000, 600).members;
 
   it('is one line between two sides that stand together', () => {
     expect(

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { sampleMembers } from '#web/shared/testing/samples.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
-import { stageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import { clusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
 import { pulledLatency, readStroke, strokePath } from '#web/features/cluster/drawing/stroke.ts';
 
-const scene = stageScene({ members: sampleMembers(5), clients: [], links: [], partition: [] }, 1000, 600);
+const scene = clusterViewScene({ members: sampleMembers(5), clients: [], links: [], partition: [] }, 1000, 600);
 const place = (number: number): Point => scene.members[number - 1]?.place ?? { x: 0, y: 0 };
 const straight = (a: Point, b: Point, steps = 12): readonly Point[] =>
   Array.from({ length: steps + 1 }, (_, at) => ({ x: a.x + ((b.x - a.x) * at) / steps, y: a.y + ((b.y - a.y) * at) / steps }));

@@ -3,7 +3,7 @@
  */
 
 import type { Point } from '#web/shared/drawing/point.ts';
-import type { StageScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
 
 export type StrokeMeaning =
   /** Two sides; `sides[0]` is the smaller one. */
@@ -46,7 +46,7 @@ function extended(line: readonly Point[]): readonly Point[] {
 }
 
 /** On which side of the line each member stands. */
-function sidesOf(scene: StageScene, line: readonly Point[]): readonly [readonly string[], readonly string[]] {
+function sidesOf(scene: ClusterViewScene, line: readonly Point[]): readonly [readonly string[], readonly string[]] {
   const whole = extended(line);
   const [first, last] = [whole[0], whole.at(-1)];
   if (first === undefined || last === undefined) return [[], []];
@@ -56,8 +56,8 @@ function sidesOf(scene: StageScene, line: readonly Point[]): readonly [readonly 
 }
 
 function split(
-  scene: StageScene,
-  isLeft: (shape: StageScene['members'][number]) => boolean,
+  scene: ClusterViewScene,
+  isLeft: (shape: ClusterViewScene['members'][number]) => boolean,
 ): readonly [readonly string[], readonly string[]] {
   const left = scene.members.filter(isLeft).map(({ member }) => member.name);
   const right = scene.members.map(({ member }) => member.name).filter((name) => !left.includes(name));
@@ -65,7 +65,7 @@ function split(
 }
 
 /** What a stroke means on a stage. @param points in the order in which they were drawn */
-export function readStroke(scene: StageScene, points: readonly Point[]): StrokeMeaning {
+export function readStroke(scene: ClusterViewScene, points: readonly Point[]): StrokeMeaning {
   const [first, last] = [points[0], points.at(-1)];
   const length = lengthOf(points);
   if (first === undefined || last === undefined || length < STROKE_MIN) return { type: 'nothing' };

@@ -1,15 +1,15 @@
 /** Whose store is read, and which member the lines go to. */
 
 import type { JSX } from 'react';
-import { useDataMember, useDataWords } from '#web/features/data/parts/use-data.ts';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useDataMember, useDataMessages } from '#web/features/data/parts/use-data.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 
 export function MemberSelect(): JSX.Element {
-  const words = useDataWords();
-  const { lives, roles } = useWords();
+  const words = useDataMessages();
+  const { lives, roles } = useMessages();
   const { askMember } = useActions();
   const chosen = useDataMember();
-  const members = useView((state) => state.frame?.members) ?? [];
+  const members = useAppState((state) => state.frame?.members) ?? [];
   return (
     <label className="field" title={words.askExplained}>
       <span>{words.ask}</span>

@@ -1,7 +1,7 @@
 /** Previous and Next buttons for a list that can only be read forward from a cursor. */
 
 import { useState, type JSX, type ReactNode } from 'react';
-import { useDataWords } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 
 export interface Cursors<T> {
   /** Where the current page starts; undefined on the first page. */
@@ -33,7 +33,7 @@ interface PagerProps<T> {
 }
 
 export function Pager<T>({ cursors: { trail, setTrail }, next, children }: PagerProps<T>): JSX.Element | null {
-  const { pages } = useDataWords();
+  const { pages } = useDataMessages();
   if (trail.length === 0 && next === undefined) return null;
   const button = (text: string, to: readonly T[] | undefined): JSX.Element => (
     // Not `disabled`, which would drop the keyboard focus while a page loads.

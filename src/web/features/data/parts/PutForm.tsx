@@ -5,7 +5,7 @@ import { putLine } from '#protocol/data/key-commands.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMember, useDataWords, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import { useData, useDataMember, useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 interface PutFormProps {
@@ -20,7 +20,7 @@ interface PutFormProps {
 const NEW = 'new';
 
 export function PutForm({ view, known, lease: firstLease = known?.lease ?? '', onDone }: PutFormProps): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { shell } = useFlags();
   const member = useDataMember();
   const { etcdctl, run } = useLines(view);

@@ -3,7 +3,7 @@
 import type { JSX } from 'react';
 import { outputText } from '#web/store/terminal/terminal-history.ts';
 import type { RunState } from '#web/store/data-state.ts';
-import { useDataWords } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
@@ -11,7 +11,7 @@ import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 const SHOWN_MAX = 4000;
 
 export function RunLine({ run, quiet = false }: { readonly run: RunState | undefined; readonly quiet?: boolean }): JSX.Element | null {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { stopRun } = useActions();
   if (run === undefined) return null;
   const { busy, code = 0 } = run.output;

@@ -6,7 +6,7 @@
 import { diffWordsWithSpace } from 'diff';
 import { useMemo, type JSX } from 'react';
 import { prettyJson, showBytes } from '#protocol/data/byte-text.ts';
-import { useDataWords } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages } from '#web/features/data/parts/use-data.ts';
 
 /** Longer values are shown whole, without marks. */
 const DIFF_MAX = 20_000;
@@ -19,7 +19,7 @@ export function ValueDiff({
   readonly before: Uint8Array | undefined;
   readonly after: Uint8Array | undefined;
 }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const parts = useMemo(() => {
     const [old, now] = [before ?? new Uint8Array(0), after ?? new Uint8Array(0)];
     const isJson = prettyJson(old) !== undefined && prettyJson(now) !== undefined;

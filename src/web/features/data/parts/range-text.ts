@@ -2,9 +2,9 @@
 
 import type { Bytes } from '#base/bytes.ts';
 import { isPrefix, showBytes } from '#protocol/data/byte-text.ts';
-import type { DataWords } from '#web/i18n/en/cluster/data.ts';
+import type { DataMessages } from '#web/i18n/en/cluster/data.ts';
 
-export function rangeText(key: Bytes, rangeEnd: Bytes, words: DataWords): string {
+export function rangeText(key: Bytes, rangeEnd: Bytes, words: DataMessages): string {
   const { range } = words.watchers;
   if (rangeEnd.length === 0) return showBytes(key);
   const isOpen = rangeEnd.length === 1 && rangeEnd[0] === 0;

@@ -10,16 +10,16 @@ import type { DataView } from '#protocol/data/data-view.ts';
 import type { MemberView } from '#protocol/frame.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import { chineseData } from '#web/i18n/zh-CN/cluster/data.ts';
-import { englishData, type DataWords } from '#web/i18n/en/cluster/data.ts';
+import { englishData, type DataMessages } from '#web/i18n/en/cluster/data.ts';
 import { etcdctlLine } from '#web/store/command-lines.ts';
 import { lastRun, type RunState } from '#web/store/data-state.ts';
-import { useActions, usePage, useView } from '#web/shared/hooks/playground-context.ts';
+import { useActions, usePage, useAppState } from '#web/shared/hooks/playground-context.ts';
 
 /** Asks again at most this often, ms. */
 const AGAIN_MS = 200;
 
-export function useDataWords(): DataWords {
-  return useView((state) => state.language) === 'zh' ? chineseData : englishData;
+export function useDataMessages(): DataMessages {
+  return useAppState((state) => state.language) === 'zh' ? chineseData : englishData;
 }
 
 /** A query as text: two of the same text have the same answer. */
@@ -45,7 +45,7 @@ export function useLive<T>(id: string, read: (() => Promise<T>) | undefined, fol
   const { source } = usePage().playground;
   const [result, setResult] = useState<{ readonly id: string; readonly value: T }>();
   const isActive = read !== undefined;
-  const version = useView(({ frame }) => {
+  const version = useAppState(({ frame }) => {
     if (frame === undefined || !isActive) return '';
     const members = frame.members.map((m) => `${m.compactRevision}.${m.life}.${m.incarnation}`).join(' ');
     const changes = typeof follows === 'number' ? follows : frame.members.map((m) => `${m.revision}.${m.role}`).join(' ');
@@ -96,7 +96,7 @@ export function useFlags(): DataFlags {
 
 /** The member whose answers are shown and to whom lines go; undefined before there is a frame. */
 export function useDataMember(): MemberView | undefined {
-  return useView(({ frame, data, selected }) => {
+  return useAppState(({ frame, data, selected }) => {
     const find = (name: string | undefined): MemberView | undefined => frame?.members.find((member) => member.name === name);
     const leader = frame?.headline.type === 'leader' ? frame.headline.leader : undefined;
     // A member that is selected because it died has nothing to say; one that was asked for is shown for all that.
@@ -117,7 +117,7 @@ export interface Lines {
 export function useLines(view: DataView): Lines {
   const member = useDataMember();
   const { runLine } = useActions();
-  const last = useView(({ data }) => lastRun(data, view));
+  const last = useAppState(({ data }) => lastRun(data, view));
   const url = member?.clientUrl ?? '';
   return { etcdctl: (...words) => etcdctlLine(url, words), run: (line) => runLine(view, line), last };
 }

@@ -15,10 +15,10 @@ import { PutForm } from '#web/features/data/parts/PutForm.tsx';
 import { parseQuorumRead } from '#web/features/data/parts/quorum-read.ts';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
-import { useDataWords, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import { useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
 import { useKeySearch } from '#web/features/data/parts/use-key-search.ts';
 import { useCurrentKey } from '#web/features/data/parts/use-keys.ts';
-import { useView } from '#web/shared/hooks/playground-context.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 const NONE: readonly StoredKey[] = [];
 type Reading = 'serializable' | 'linearizable';
@@ -65,7 +65,7 @@ function useRows(
 }
 
 function LayoutSwitch({ isTree, onChange }: { readonly isTree: boolean; readonly onChange: (isTree: boolean) => void }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   return (
     <div className="segment" role="group" aria-label={words.keys.names} title={words.keys.treeExplained}>
       {[true, false].map((tree) => (
@@ -86,7 +86,7 @@ function LayoutSwitch({ isTree, onChange }: { readonly isTree: boolean; readonly
 }
 
 export function KeysView(): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes, internals } = useFlags();
   const { etcdctl, run, last } = useLines('keys');
   const [reading, setReading] = useState<Reading>('serializable');
@@ -106,7 +106,7 @@ export function KeysView(): JSX.Element {
   const { page } = pages;
   const rangeId = `${toHex(pages.range.key)} ${toHex(pages.range.rangeEnd)}`;
 
-  const quorumRun = useView(({ data }) => data.runs.find((one) => one.id === asked.id && asked.range === rangeId));
+  const quorumRun = useAppState(({ data }) => data.runs.find((one) => one.id === asked.id && asked.range === rangeId));
   const confirmed = useMemo(
     () =>
       quorumRun === undefined || quorumRun.output.busy || quorumRun.output.code !== 0

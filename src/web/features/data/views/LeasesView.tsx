@@ -9,16 +9,16 @@ import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import { PutForm } from '#web/features/data/parts/PutForm.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMember, useDataWords, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import { useData, useDataMember, useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
-import { useActions, useView } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const MICROS = 1_000_000;
 
 /** How much is left, as a bar and in words; the words change with the tenth of a second. */
 function Countdown({ lease }: { readonly lease: LeaseRow & { readonly expiresAt: number } }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const now = useNow(true);
   const left = Math.max(0, lease.expiresAt - now);
   const text = left === 0 ? words.leases.due : `${words.leases.left((left / MICROS).toFixed(1))} ${words.leases.ofTtl(lease.ttl)}`;
@@ -31,7 +31,7 @@ function Countdown({ lease }: { readonly lease: LeaseRow & { readonly expiresAt:
 }
 
 function Lease({ lease, onPut }: { readonly lease: LeaseRow; readonly onPut: () => void }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes, shell } = useFlags();
   const { openInTerminal } = useActions();
   const { etcdctl, run } = useLines('leases');
@@ -77,11 +77,11 @@ function Lease({ lease, onPut }: { readonly lease: LeaseRow; readonly onPut: () 
 }
 
 export function LeasesView(): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes } = useFlags();
   const member = useDataMember();
   const { etcdctl, run, last } = useLines('leases');
-  const leader = useView(({ frame }) => (frame?.headline.type === 'leader' ? frame.headline.leader : ''));
+  const leader = useAppState(({ frame }) => (frame?.headline.type === 'leader' ? frame.headline.leader : ''));
   const [ttl, setTtl] = useState('30');
   const [putting, setPutting] = useState<string>();
   const cursors = useCursors<number>();

@@ -5,13 +5,13 @@ import { Fold } from '#web/features/data/parts/Fold.tsx';
 import { LoadCharts, LoadTotals } from '#web/features/data/LoadFigures.tsx';
 import { LOAD_PRESETS, LoadForm, loadLine, type LoadSettings } from '#web/features/data/LoadSettings.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
-import { useData, useDataWords, useLines } from '#web/features/data/parts/use-data.ts';
+import { useData, useDataMessages, useLines } from '#web/features/data/parts/use-data.ts';
 import { keptState } from '#web/features/data/parts/use-kept.ts';
 
 const useSettings = keptState<LoadSettings>(LOAD_PRESETS.mixed);
 
 export function LoadView(): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { run, last } = useLines('load');
   const [settings, setSettings] = useSettings();
   const set = (changed: Partial<LoadSettings>): void => setSettings({ ...settings, ...changed });

@@ -9,8 +9,8 @@ import { AddMember } from '#web/features/data/AddMember.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { sizeText } from '#web/shared/text/size-text.ts';
-import { useData, useDataMember, useDataWords, useLines, useFlags } from '#web/features/data/parts/use-data.ts';
-import { useView } from '#web/shared/hooks/playground-context.ts';
+import { useData, useDataMember, useDataMessages, useLines, useFlags } from '#web/features/data/parts/use-data.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 const FIRST_PEER_PORT = 2380;
 const PORTS_APART = 100;
@@ -27,7 +27,7 @@ const nameOf = (row: ClusterRow): string => (row.name === '' ? `etcd-${numberOf(
 const peerUrlOf = (number: number): string => `http://127.0.0.1:${FIRST_PEER_PORT + (number - 1) * PORTS_APART}`;
 
 function Badge({ row, leader }: { readonly row: ClusterRow; readonly leader: string }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { internals } = useFlags();
   const { members } = words;
   const silent = internals ? members.down : members.silent;
@@ -50,10 +50,10 @@ interface RowProps {
 }
 
 function MemberRow({ row, cluster }: RowProps): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes, internals } = useFlags();
   const { etcdctl, run } = useLines('members');
-  const leaderUrl = useView(({ frame }) => frame?.members.find((member) => member.name === cluster.leader)?.clientUrl);
+  const leaderUrl = useAppState(({ frame }) => frame?.members.find((member) => member.name === cluster.leader)?.clientUrl);
   const [sure, setSure] = useState(false);
   const name = internals ? nameOf(row) : row.name || row.id;
   const { status } = row;
@@ -127,7 +127,7 @@ function MemberRow({ row, cluster }: RowProps): JSX.Element {
 
 /** The next step for a learner, or the beginning. */
 export function Wizard({ cluster }: { readonly cluster: ClusterAnswer }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { etcdctl, run } = useLines('members');
   const { faults, internals } = useFlags();
   const unstarted = cluster.rows.find((row) => row.isMember && row.name === '');
@@ -211,7 +211,7 @@ export function Wizard({ cluster }: { readonly cluster: ClusterAnswer }): JSX.El
 }
 
 export function MembersView(): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes, faults } = useFlags();
   const member = useDataMember();
   const { last } = useLines('members');

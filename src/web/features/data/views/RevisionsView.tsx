@@ -10,7 +10,7 @@ import { countText, KeyPager, Permissions } from '#web/features/data/KeyPaging.t
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMember, useDataWords, useFlags, useLines, useLive } from '#web/features/data/parts/use-data.ts';
+import { useData, useDataMember, useDataMessages, useFlags, useLines, useLive } from '#web/features/data/parts/use-data.ts';
 import { useKeyPages } from '#web/features/data/parts/use-keys.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
 import { usePage } from '#web/shared/hooks/playground-context.ts';
@@ -66,7 +66,7 @@ function useMarks(member: string | undefined): Marks | undefined {
 }
 
 function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   return (
     <>
       <ul className="changes">
@@ -86,7 +86,7 @@ function ChangeList({ changes }: { readonly changes: readonly StoredChange[] }):
 }
 
 export function RevisionsView(): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const member = useDataMember();
   const { writes, internals } = useFlags();
   const { etcdctl, run, last } = useLines('revisions');

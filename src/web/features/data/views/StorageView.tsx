@@ -10,12 +10,12 @@ import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { sizeText } from '#web/shared/text/size-text.ts';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMember, useDataWords, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import { useData, useDataMember, useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 function Busy({ until }: { readonly until: number }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const now = useNow(true);
   return (
     <p className="data-error" role="status">
@@ -25,7 +25,7 @@ function Busy({ until }: { readonly until: number }): JSX.Element {
 }
 
 function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes, internals } = useFlags();
   const { run } = useLines('storage');
   const { status } = row;
@@ -79,7 +79,7 @@ function Database({ row }: { readonly row: ClusterRow }): JSX.Element {
 }
 
 export function StorageView(): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes, shell } = useFlags();
   const member = useDataMember();
   const { etcdctl, run, last } = useLines('storage');

@@ -6,7 +6,7 @@ import { parseTxnResult, txnInput, txnLine, type Txn } from '#protocol/data/txn-
 import { outputText } from '#web/store/terminal/terminal-history.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { TxnLists } from '#web/features/data/TxnLists.tsx';
-import { useDataMember, useDataWords, useLines } from '#web/features/data/parts/use-data.ts';
+import { useDataMember, useDataMessages, useLines } from '#web/features/data/parts/use-data.ts';
 import { keptState } from '#web/features/data/parts/use-kept.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
 
@@ -31,7 +31,7 @@ const PRESETS: Readonly<Record<'create' | 'cas' | 'guard', Txn>> = {
 const useTxn = keptState(PRESETS.create);
 
 export function TxnView(): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { clearRuns } = useActions();
   const { etcdctl, run, last } = useLines('txn');
   const [txn, setTxnState] = useTxn();

@@ -9,8 +9,8 @@ import { rangeText } from '#web/features/data/parts/range-text.ts';
 import { Pager, useCursors } from '#web/features/data/parts/Pager.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { CheckField, ChoiceField, TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMember, useDataWords, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
-import { useView } from '#web/shared/hooks/playground-context.ts';
+import { useData, useDataMember, useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
+import { useAppState } from '#web/shared/hooks/playground-context.ts';
 
 const word = (text: string): string => shellWord(utf8(text));
 /** Quotes positional arguments, with `--` before them if one would be read as a flag. */
@@ -30,7 +30,7 @@ function useAuthLines(as: string): { readonly run: (...words: readonly string[])
 }
 
 function Role({ role, as }: { readonly role: RoleView; readonly as: string }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes } = useFlags();
   const { run } = useAuthLines(as);
   const [key, setKey] = useState('');
@@ -87,7 +87,7 @@ function Role({ role, as }: { readonly role: RoleView; readonly as: string }): J
 }
 
 function Users({ auth, as }: { readonly auth: AuthAnswer; readonly as: string }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes } = useFlags();
   const { run } = useAuthLines(as);
   const [name, setName] = useState('');
@@ -188,7 +188,7 @@ function useQuery(): { readonly query: AuthQuery | undefined; readonly again: ((
   const { internals } = useFlags();
   const member = useDataMember()?.name;
   const [times, setTimes] = useState(0);
-  const done = useView(({ data }) => data.runs.filter(({ view, output }) => view === 'users' && !output.busy).length);
+  const done = useAppState(({ data }) => data.runs.filter(({ view, output }) => view === 'users' && !output.busy).length);
   if (internals) return { query: member === undefined ? undefined : { type: 'auth', member }, again: undefined };
   return {
     query: member === undefined || times === 0 ? undefined : { type: 'auth', member, asked: times + done },
@@ -197,7 +197,7 @@ function useQuery(): { readonly query: AuthQuery | undefined; readonly again: ((
 }
 
 export function UsersView(): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { writes, shell } = useFlags();
   const query = useQuery();
   const [as, setAs] = useState('');

@@ -7,14 +7,14 @@ import { encodeUriBytes } from '#base/text/byte-escapes.ts';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { RunLine } from '#web/features/data/parts/RunLine.tsx';
 import { TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataMember, useDataWords, useLines, useFlags } from '#web/features/data/parts/use-data.ts';
+import { useData, useDataMember, useDataMessages, useLines, useFlags } from '#web/features/data/parts/use-data.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const word = (text: string): string => shellWord(utf8(text));
 const INDENT_PX = 16;
 
 export function V2View(): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const member = useDataMember();
   const { run, last } = useLines('v2');
   const [path, setPath] = useState('/message');

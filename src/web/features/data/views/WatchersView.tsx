@@ -9,9 +9,9 @@ import { Fold } from '#web/features/data/parts/Fold.tsx';
 import { MemberSelect } from '#web/features/data/parts/MemberSelect.tsx';
 import { rangeText } from '#web/features/data/parts/range-text.ts';
 import { CheckField, TextField } from '#web/shared/components/TextField.tsx';
-import { useData, useDataWords, useLines } from '#web/features/data/parts/use-data.ts';
+import { useData, useDataMessages, useLines } from '#web/features/data/parts/use-data.ts';
 import { ValueDiff } from '#web/features/data/parts/ValueDiff.tsx';
-import { useActions, useView, useWords } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';
 
 const EVENTS_MAX = 20;
@@ -20,7 +20,7 @@ const ENDED_MAX = 5;
 const MARKS = { synced: '●', unsynced: '◐', victim: '■' } as const;
 
 function Told({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { member, key, rangeEnd, nextRevision, since } = watcher;
   const answer = useData({ type: 'changes', member, key, rangeEnd, before: nextRevision, limit: EVENTS_MAX });
   const told = (answer?.changes ?? []).filter(({ modRevision }) => modRevision >= since);
@@ -42,8 +42,8 @@ function Told({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
 }
 
 function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
-  const words = useDataWords();
-  const { you } = useWords();
+  const words = useDataMessages();
+  const { you } = useMessages();
   const { interrupt } = useActions();
   const client = watcher.client === 'you' ? you : watcher.client;
   const range = rangeText(watcher.key, watcher.rangeEnd, words);
@@ -92,8 +92,8 @@ function Watcher({ watcher }: { readonly watcher: WatcherView }): JSX.Element {
 }
 
 function Ended(): JSX.Element | null {
-  const words = useDataWords();
-  const feed = useView((state) => state.feed);
+  const words = useDataMessages();
+  const feed = useAppState((state) => state.feed);
   const ended = feed.filter(({ fact }) => fact.type === 'watch-cancelled').slice(-ENDED_MAX);
   if (ended.length === 0) return null;
   return (
@@ -109,7 +109,7 @@ function Ended(): JSX.Element | null {
 }
 
 function WatchForm(): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const { openInTerminal } = useActions();
   const { etcdctl } = useLines('watchers');
   const [key, setKey] = useState('');
@@ -147,7 +147,7 @@ function WatchForm(): JSX.Element {
 }
 
 export function WatchersView(): JSX.Element {
-  const words = useDataWords();
+  const words = useDataMessages();
   const answer = useData({ type: 'watchers' }, 'time');
   return (
     <div className="data-view scroll">

@@ -2,7 +2,7 @@
 
 import type { JSX } from 'react';
 import type { RelatedEntry, RelatedSide } from '#protocol/why/why.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { LOG, type LogCellShape, type LogRowShape, type LogScene } from '#web/features/log/drawing/log-scene.ts';
 import type { FallenCell } from '#web/features/log/drawing/fallen-cells.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
@@ -25,7 +25,7 @@ export function shortLabel(label: string, width: number = LOG.cell): string {
 }
 
 /** The cell in words. */
-function cellText(shape: LogCellShape, words: Catalogue): string {
+function cellText(shape: LogCellShape, words: LocaleMessages): string {
   const { cell } = shape;
   const what = cell.kind === 'empty' ? words.log.emptyEntryName : cell.label;
   const state = cell.applied
@@ -57,7 +57,7 @@ interface CellProps {
   /** px */
   readonly width: number;
   readonly member: string;
-  readonly words: Catalogue;
+  readonly words: LocaleMessages;
   readonly selected: boolean;
   readonly lit: RelatedSide | undefined;
 }
@@ -94,7 +94,7 @@ interface RowProps {
   readonly row: LogRowShape;
   /** Width of a cell, px. */
   readonly cell: number;
-  readonly words: Catalogue;
+  readonly words: LocaleMessages;
   readonly selected: EntryPlace | undefined;
   /** Its entries that are causes or effects of what is pointed at or selected. */
   readonly lit: readonly RelatedEntry[];
@@ -152,7 +152,7 @@ function Row({ row, cell, words, selected, lit, left }: RowProps): JSX.Element {
 
 interface LogDrawingProps {
   readonly scene: LogScene;
-  readonly words: Catalogue;
+  readonly words: LocaleMessages;
   /** Cells on their way out of sight. */
   readonly fallen: readonly FallenCell[];
   /** One of them is out of sight. */

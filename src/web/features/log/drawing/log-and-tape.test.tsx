@@ -1,15 +1,15 @@
 /** The log matrix and the tape as geometry and as text. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
-import type { TapeItem } from '#protocol/feed.ts';
+import type { TimelineItem } from '#protocol/feed.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
 import { english } from '#web/i18n/en/messages.ts';
 import { fallenCells } from '#web/features/log/drawing/fallen-cells.ts';
 import { LogDrawing, shortLabel } from '#web/features/log/drawing/LogDrawing.tsx';
 import { LOG, LOG_COLUMNS_MAX, logRange, logScene, logWindow, logX } from '#web/features/log/drawing/log-scene.ts';
-import { TapeDrawing } from '#web/features/timeline/drawing/TapeDrawing.tsx';
-import { litInstants, TAPE_EDGE, tapeDomain, tapeScene } from '#web/features/timeline/drawing/tape-scene.ts';
+import { TimelineDrawing } from '#web/features/timeline/drawing/TapeDrawing.tsx';
+import { litInstants, TIMELINE_EDGE, timelineDomain, timelineScene } from '#web/features/timeline/drawing/tape-scene.ts';
 
 const cell = (index: number, changed: Partial<LogCell> = {}): LogCell => ({
   index,
@@ -142,7 +142,7 @@ describe('the log matrix', () => {
 });
 
 describe('the tape', () => {
-  const tape: readonly TapeItem[] = [
+  const tape: readonly TimelineItem[] = [
     { type: 'term', term: 2, from: 1_200_000, leader: 'etcd-1', leaderFrom: 1_210_000 },
     { type: 'term', term: 3, from: 4_000_000, leader: undefined, leaderFrom: undefined },
     { type: 'mark', at: 1_190_000, kind: 'election', label: 'etcd-1' },
@@ -152,7 +152,7 @@ describe('the tape', () => {
   ];
 
   it('has a band a term, from where it begins to where the next does', () => {
-    const scene = tapeScene(tape, 4_500_000, 1026);
+    const scene = timelineScene(tape, 4_500_000, 1026);
     expect(scene.bands.map((band) => [band.term, band.x, band.width, band.leaderX])).toMatchInlineSnapshot(`
       [
         [
@@ -173,7 +173,7 @@ describe('the tape', () => {
   });
 
   it('tells an election that began a term from one that asked in vain', () => {
-    const marks = tapeScene(tape, 4_500_000, 1026).marks;
+    const marks = timelineScene(tape, 4_500_000, 1026).marks;
     expect(marks.map(({ mark, minor }) => [mark.kind, minor])).toEqual([
       ['election', false],
       ['cut', false],
@@ -182,24 +182,26 @@ describe('the tape', () => {
   });
 
   it('shows all of a short run and the newest minute of a long one', () => {
-    expect(tapeDomain(1_000_000)).toEqual([0, 5_000_000]);
-    const [from, to] = tapeDomain(600_000_000);
+    expect(timelineDomain(1_000_000)).toEqual([0, 5_000_000]);
+    const [from, to] = timelineDomain(600_000_000);
     expect(to - from).toBe(60_000_000);
     expect(to).toBeGreaterThan(600_000_000);
   });
 
   it('says where the past begins that can be gone to, once something has fallen away', () => {
     const draw = (since: number): string =>
-      renderToStaticMarkup(<TapeDrawing scene={tapeScene(tape, 4_500_000, 1026, 4_500_000, since)} words={english} time="4.500 s" />);
+      renderToStaticMarkup(
+        <TimelineDrawing scene={timelineScene(tape, 4_500_000, 1026, 4_500_000, since)} words={english} time="4.500 s" />,
+      );
     expect(draw(0)).not.toContain('tape-forgotten');
-    expect(tapeScene(tape, 4_500_000, 1026, 4_500_000, 2_000_000).since).toBeGreaterThan(0);
+    expect(timelineScene(tape, 4_500_000, 1026, 4_500_000, 2_000_000).since).toBeGreaterThan(0);
     expect(draw(2_000_000)).toContain('>history starts here</text>');
     // Long gone: what is in sight can all be gone to.
-    expect(tapeScene(tape, 300_000_000, 1026, 300_000_000, 2_000_000).since).toBeUndefined();
+    expect(timelineScene(tape, 300_000_000, 1026, 300_000_000, 2_000_000).since).toBeUndefined();
   });
 
   it('says the instant to who cannot see it', () => {
-    const svg = renderToStaticMarkup(<TapeDrawing scene={tapeScene(tape, 4_500_000, 1026)} words={english} time="4.500 s" />);
+    const svg = renderToStaticMarkup(<TimelineDrawing scene={timelineScene(tape, 4_500_000, 1026)} words={english} time="4.500 s" />);
     expect(svg).toContain('aria-label="Timeline: 4.500 s"');
     expect(svg).toContain('term 2, etcd-1 leads');
     expect(svg).toContain('>cut<');
@@ -271,7 +273,7 @@ describe('a long log', () => {
       { at: 2_500_000, side: 'effect' as const },
       { at: 400_000_000, side: 'effect' as const },
     ];
-    expect(litInstants(instants, 4_000_000, 4_000_000, 1000 + TAPE_EDGE)).toEqual([
+    expect(litInstants(instants, 4_000_000, 4_000_000, 1000 + TIMELINE_EDGE)).toEqual([
       { x: 500, side: 'cause' },
       { x: 500, side: 'effect' },
     ]);

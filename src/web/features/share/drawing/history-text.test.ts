@@ -1,6 +1,6 @@
 /** The history as text for other tools. */
 import { describe, expect, it } from 'vitest';
-import type { FlightRecord, History } from '#protocol/history.ts';
+import type { FlightRecord, SpaceTimeData } from '#protocol/history.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { english } from '#web/i18n/en/messages.ts';
 import { concerns } from '#web/features/space-time/drawing/flights-of-selection.ts';
@@ -21,7 +21,7 @@ const flight = (id: number, changed: Partial<FlightRecord> = {}): FlightRecord =
   ...changed,
 });
 
-const history = (changed: Partial<History> = {}): History => ({
+const history = (changed: Partial<SpaceTimeData> = {}): SpaceTimeData => ({
   since: 0,
   members: ['etcd-1', 'etcd-2'],
   clients: ['you'],

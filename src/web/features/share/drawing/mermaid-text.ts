@@ -1,7 +1,7 @@
 /** A stretch of the history as a Mermaid sequence diagram: what a page or a README can carry and draw by itself. */
 
-import type { FlightRecord, History } from '#protocol/history.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { FlightRecord, SpaceTimeData } from '#protocol/history.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
 /** Messages in one diagram: more would not be read, and Mermaid itself refuses very long ones. The newest are kept. */
 export const MERMAID_MESSAGES_MAX = 200;
@@ -13,7 +13,7 @@ export interface MermaidSetting {
   readonly to: number;
   /** Only these messages, and the members and clients between which they go; undefined: all. */
   readonly only?: ((flight: FlightRecord) => boolean) | undefined;
-  readonly words: Catalogue;
+  readonly words: LocaleMessages;
   readonly nameOf: (lane: string) => string;
 }
 
@@ -40,7 +40,7 @@ function arrowOf({ kind, lost }: FlightRecord): string {
  *
  * @returns lines that end in a newline; without messages in the stretch, a diagram of its participants alone
  */
-export function mermaidText(history: History, { from, to, only, words, nameOf }: MermaidSetting): string {
+export function mermaidText(history: SpaceTimeData, { from, to, only, words, nameOf }: MermaidSetting): string {
   const all = [...history.clients, ...history.members];
   const flights = history.flights
     .filter((flight) => flight.sentAt >= from && flight.sentAt <= to && all.includes(flight.from) && all.includes(flight.to))

@@ -4,8 +4,8 @@
  * ShiViz's own default.
  */
 
-import type { History } from '#protocol/history.ts';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { SpaceTimeData } from '#protocol/history.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
 /** An event of one lane; a receipt also knows the clock that the message carried. */
 interface LaneEvent {
@@ -24,7 +24,7 @@ const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim();
 /** ShiViz ends a host's name at a space. */
 const host = (lane: string): string => lane.replace(/\s+/g, '_');
 
-function eventsOf(history: History, words: Catalogue): readonly LaneEvent[] {
+function eventsOf(history: SpaceTimeData, words: LocaleMessages): readonly LaneEvent[] {
   const events: LaneEvent[] = [];
   history.flights.forEach((flight, index) => {
     const kind = words.kinds[flight.kind];
@@ -48,7 +48,7 @@ function eventsOf(history: History, words: Catalogue): readonly LaneEvent[] {
  *
  * @param history what is known of a stretch of time; messages whose beginning lies before it are left out
  */
-export function shivizText(history: History, words: Catalogue): string {
+export function shivizText(history: SpaceTimeData, words: LocaleMessages): string {
   const clocks = new Map<string, Map<string, number>>();
   const carried = new Map<number, ReadonlyMap<string, number>>();
   const lines: string[] = [];

@@ -1,7 +1,7 @@
 /** The space-time diagram as SVG. */
 
 import type { JSX } from 'react';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { MessageGlyph } from '#web/features/cluster/drawing/MessageDrawing.tsx';
 import type { FlightBundle, FlightLine } from '#web/features/space-time/drawing/space-time-flights.ts';
 import type { Lane, LaneSpan } from '#web/features/space-time/drawing/space-time-lanes.ts';
@@ -14,10 +14,10 @@ const HALF: Readonly<Record<LaneSpan['role'], number>> = { follower: 4, 'pre-can
 /** Narrower spans have no word in them, px. */
 const WORD_MIN = 74;
 
-const spanText = ({ role, term }: LaneSpan, words: Catalogue): string =>
+const spanText = ({ role, term }: LaneSpan, words: LocaleMessages): string =>
   role === 'follower' ? words.transport.term(term) : words.spaceTime.stood(words.roles[role], words.transport.term(term));
 
-function Span({ span, words }: { readonly span: LaneSpan; readonly words: Catalogue }): JSX.Element {
+function Span({ span, words }: { readonly span: LaneSpan; readonly words: LocaleMessages }): JSX.Element {
   if (span.life === 'dead' || span.life === 'crashed') return <path className="lane-dead" d={`M${span.x} 0h${span.width}`} />;
   const half = HALF[span.role];
   return (
@@ -29,7 +29,7 @@ function Span({ span, words }: { readonly span: LaneSpan; readonly words: Catalo
 }
 
 /** What members were, in words: over the messages, which end on the lanes. */
-function LaneWords({ lane, words }: { readonly lane: Lane; readonly words: Catalogue }): JSX.Element {
+function LaneWords({ lane, words }: { readonly lane: Lane; readonly words: LocaleMessages }): JSX.Element {
   return (
     <g transform={`translate(0 ${lane.y})`} aria-hidden>
       {lane.spans
@@ -54,7 +54,7 @@ function LaneRow({
   readonly lane: Lane;
   readonly scene: SpaceTimeScene;
   readonly label: string;
-  readonly words: Catalogue;
+  readonly words: LocaleMessages;
 }): JSX.Element {
   return (
     <g transform={`translate(0 ${lane.y})`}>
@@ -92,7 +92,7 @@ interface RelatedEvents {
 
 const NOTHING: RelatedEvents = { causes: new Set(), effects: new Set() };
 
-function Bundle({ bundle, words }: { readonly bundle: FlightBundle; readonly words: Catalogue }): JSX.Element {
+function Bundle({ bundle, words }: { readonly bundle: FlightBundle; readonly words: LocaleMessages }): JSX.Element {
   const { form, from, to, count } = bundle;
   return (
     <g className={`flight flight-${form} flight-bundle`}>
@@ -139,7 +139,7 @@ export function SpaceTimeDrawing({
   related = NOTHING,
 }: {
   readonly scene: SpaceTimeScene;
-  readonly words: Catalogue;
+  readonly words: LocaleMessages;
   readonly nameOf: (lane: string) => string;
   readonly drawingRef?: (element: SVGSVGElement | null) => void;
   /** The event that sent the message that is selected. */

@@ -2,8 +2,8 @@
  * The lanes of the space-time diagram: what each member was and when, what it wrote to its disk and what it applied.
  */
 
-import type { MemberLife, MemberRole } from '#protocol/frame.ts';
-import type { History } from '#protocol/history.ts';
+import type { ProcessStatus, MemberRole } from '#protocol/frame.ts';
+import type { SpaceTimeData } from '#protocol/history.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import type { SpaceTimeScale, Stretch } from '#web/features/space-time/drawing/space-time-scale.ts';
 
@@ -13,7 +13,7 @@ export interface LaneSpan {
   readonly width: number;
   readonly role: MemberRole;
   readonly term: number;
-  readonly life: MemberLife;
+  readonly life: ProcessStatus;
 }
 
 export interface Lane {
@@ -31,13 +31,13 @@ export interface Lane {
 const SAVE_MIN = 2;
 /** Applied marks nearer than this are one, px. */
 const APPLIED_ROOM = 9;
-function spansOf(lane: string, history: History, x: (at: number) => number, domain: Stretch): readonly LaneSpan[] {
+function spansOf(lane: string, history: SpaceTimeData, x: (at: number) => number, domain: Stretch): readonly LaneSpan[] {
   const changes = [
     ...history.roles.filter((r) => r.lane === lane).map(({ at, role, term }) => ({ at, role, term, life: undefined })),
     ...history.lives.filter((l) => l.lane === lane).map(({ at, life }) => ({ at, role: undefined, term: undefined, life })),
   ].sort((a, b) => a.at - b.at);
   const spans: LaneSpan[] = [];
-  let state: { role: MemberRole; term: number; life: MemberLife } = { role: 'follower', term: 0, life: 'up' };
+  let state: { role: MemberRole; term: number; life: ProcessStatus } = { role: 'follower', term: 0, life: 'up' };
   const close = (from: number, to: number): void => {
     const [start, end] = [Math.max(from, domain.from), Math.min(to, domain.to)];
     if (end <= start) return;
@@ -62,7 +62,7 @@ function spansOf(lane: string, history: History, x: (at: number) => number, doma
   return spans;
 }
 
-function appliedOf(lane: string, history: History, x: (at: number) => number, domain: Stretch): Lane['applied'] {
+function appliedOf(lane: string, history: SpaceTimeData, x: (at: number) => number, domain: Stretch): Lane['applied'] {
   const marks: { x: number; first: number; index: number }[] = [];
   for (const record of history.applied) {
     if (record.lane !== lane || record.at < domain.from || record.at > domain.to) continue;
@@ -75,7 +75,7 @@ function appliedOf(lane: string, history: History, x: (at: number) => number, do
 }
 
 /** Writes of the log in sight, up to `now`. */
-function savesOf(lane: string, { saves }: History, now: number, { x, domain }: SpaceTimeScale): Lane['saves'] {
+function savesOf(lane: string, { saves }: SpaceTimeData, now: number, { x, domain }: SpaceTimeScale): Lane['saves'] {
   const left = x(domain.from);
   return saves
     .filter((save) => save.lane === lane && (save.to ?? now) >= domain.from && save.from <= domain.to)
@@ -86,7 +86,7 @@ function savesOf(lane: string, { saves }: History, now: number, { x, domain }: S
 }
 
 /** The lane of a member or a client, up to `now`. */
-export function laneOf(lane: Pick<Lane, 'name' | 'isClient' | 'y'>, history: History, now: number, scale: SpaceTimeScale): Lane {
+export function laneOf(lane: Pick<Lane, 'name' | 'isClient' | 'y'>, history: SpaceTimeData, now: number, scale: SpaceTimeScale): Lane {
   const { x, domain } = scale;
   const { name, isClient } = lane;
   return {

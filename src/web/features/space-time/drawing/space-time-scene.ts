@@ -4,7 +4,7 @@
  */
 
 import type { MessageView } from '#protocol/frame.ts';
-import type { History } from '#protocol/history.ts';
+import type { SpaceTimeData } from '#protocol/history.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import {
   bundled,
@@ -75,7 +75,7 @@ const TICK_ROOM = 74;
 const isQuiet = (kind: MessageView['kind']): boolean => kind === 'heartbeat' || kind === 'heartbeat-ack';
 
 /** What happens and is worth its width: everything but heartbeats. */
-function eventful(history: History, now: number): readonly Stretch[] {
+function eventful(history: SpaceTimeData, now: number): readonly Stretch[] {
   return [
     ...history.flights
       .filter(({ kind }) => !isQuiet(kind))
@@ -87,12 +87,12 @@ function eventful(history: History, now: number): readonly Stretch[] {
 }
 
 /** The axis of what is known of the run up to an instant. */
-export function axisOf(history: History, now: number): TimeAxis {
+export function axisOf(history: SpaceTimeData, now: number): TimeAxis {
   return timeAxis(joinStretches(eventful(history, now)).map(({ from, to }) => ({ from, to: Math.min(to, Math.max(now, from)) })));
 }
 
 /** The scene of what is known of the run up to an instant. */
-export function spaceTimeScene(history: History, view: SpaceTimeView, axis = axisOf(history, view.now)): SpaceTimeScene {
+export function spaceTimeScene(history: SpaceTimeData, view: SpaceTimeView, axis = axisOf(history, view.now)): SpaceTimeScene {
   const { now, width, height } = view;
   const end = Math.min(view.end ?? axis.length, axis.length);
   const scale = spaceTimeScale(axis, view.span, end, SPACE_TIME_LEFT, Math.max(SPACE_TIME_LEFT + 50, width - SPACE_TIME_RIGHT));
@@ -121,7 +121,7 @@ export function spaceTimeScene(history: History, view: SpaceTimeView, axis = axi
   };
 }
 
-function termsOf(history: History, x: (at: number) => number, domain: Stretch): readonly TermBand[] {
+function termsOf(history: SpaceTimeData, x: (at: number) => number, domain: Stretch): readonly TermBand[] {
   const leaderships = history.roles.filter(({ role, at }) => role === 'leader' && at <= domain.to).toSorted((a, b) => a.at - b.at);
   const newest = leaderships.filter(({ term }, at) => leaderships.slice(0, at).every((earlier) => earlier.term < term));
   return newest.flatMap(({ lane, at, term }, i) => {

@@ -1,7 +1,7 @@
 /** The space-time diagram as geometry and as text. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
-import type { FlightRecord, History } from '#protocol/history.ts';
+import type { FlightRecord, SpaceTimeData } from '#protocol/history.ts';
 import { english } from '#web/i18n/en/messages.ts';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import { joinStretches, spaceTimeScale, timeAxis } from '#web/features/space-time/drawing/space-time-scale.ts';
@@ -22,7 +22,7 @@ const flight = (id: number, changed: Partial<FlightRecord> = {}): FlightRecord =
   ...changed,
 });
 
-const history = (changed: Partial<History> = {}): History => ({
+const history = (changed: Partial<SpaceTimeData> = {}): SpaceTimeData => ({
   since: 0,
   members: ['etcd-1', 'etcd-2', 'etcd-3'],
   clients: ['you'],
@@ -110,7 +110,7 @@ describe('the space-time diagram', () => {
   });
 
   it('draws a member that asks for votes again and again as one span, and words of terms only where they stand clear of the lanes', () => {
-    const asks = (at: number): History['roles'][number] => ({ at, lane: 'etcd-3', role: 'pre-candidate', term: 2 });
+    const asks = (at: number): SpaceTimeData['roles'][number] => ({ at, lane: 'etcd-3', role: 'pre-candidate', term: 2 });
     const roles = [asks(1_000_000), asks(1_400_000), asks(1_900_000)];
     const scene = spaceTimeScene(history({ flights: [], roles, lives: [], saves: [], applied: [] }), view);
     expect(scene.lanes.find((lane) => lane.name === 'etcd-3')?.spans.map(({ role }) => role)).toEqual(['follower', 'pre-candidate']);

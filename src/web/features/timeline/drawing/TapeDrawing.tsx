@@ -1,16 +1,16 @@
 /** The tape as SVG. */
 
 import type { JSX } from 'react';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { bandWords } from '#web/features/timeline/drawing/band-words.ts';
 import type { DecidedScene } from '#web/features/timeline/drawing/decided-scene.ts';
-import type { LitInstant, TapeScene } from '#web/features/timeline/drawing/tape-scene.ts';
+import type { LitInstant, TimelineScene } from '#web/features/timeline/drawing/tape-scene.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
 /** Rows of the tape, px: words of the marks, the bands, the axis. */
-export const TAPE = { labels: 18, band: 34, axis: 22, height: 76 } as const;
+export const TIMELINE = { labels: 18, band: 34, axis: 22, height: 76 } as const;
 /** Where lines over the bands have their top and their bottom, px: a line at either end is still whole. */
-export const TAPE_ROWS = [TAPE.labels + 1, TAPE.labels + TAPE.band - 1] as const;
+export const TIMELINE_ROWS = [TIMELINE.labels + 1, TIMELINE.labels + TIMELINE.band - 1] as const;
 
 /** Room for the words of what is forgotten, px. */
 const PAST_WORDS = 190;
@@ -41,22 +41,28 @@ const NOTHING_LIT: readonly LitInstant[] = [];
  * @param lit causes and effects of what is pointed at or selected;
  * @param decided how likely an outcome was
  */
-export function TapeDrawing({
+export function TimelineDrawing({
   scene,
   words,
   time,
   lit = NOTHING_LIT,
   decided,
 }: {
-  readonly scene: TapeScene;
-  readonly words: Catalogue;
+  readonly scene: TimelineScene;
+  readonly words: LocaleMessages;
   readonly time: string;
   readonly lit?: readonly LitInstant[];
   readonly decided?: DecidedScene | undefined;
 }): JSX.Element {
-  const end = TAPE.labels + TAPE.band;
+  const end = TIMELINE.labels + TIMELINE.band;
   return (
-    <svg className="tape-drawing" width={scene.width} height={TAPE.height} role="img" aria-label={`${words.transport.timeline}: ${time}`}>
+    <svg
+      className="tape-drawing"
+      width={scene.width}
+      height={TIMELINE.height}
+      role="img"
+      aria-label={`${words.transport.timeline}: ${time}`}
+    >
       {scene.ticks.map((tick) => (
         <g key={tick.label} className="tape-tick" transform={`translate(${tick.x} ${end})`}>
           <path d="M0 0V5" />
@@ -67,14 +73,14 @@ export function TapeDrawing({
       ))}
       <path className="tape-base" d={`M0 ${end}H${scene.width}`} />
       {scene.bands.map((band) => (
-        <g key={band.term} className={`band ${termClass(band.term)}`} transform={`translate(${band.x} ${TAPE.labels})`}>
-          <rect className="band-waiting" width={band.width} height={TAPE.band} />
+        <g key={band.term} className={`band ${termClass(band.term)}`} transform={`translate(${band.x} ${TIMELINE.labels})`}>
+          <rect className="band-waiting" width={band.width} height={TIMELINE.band} />
           {band.leaderX !== undefined && (
             <rect
               className="band-led"
               x={band.leaderX - band.x}
               width={Math.max(0, (band.leaderEnd ?? band.x + band.width) - band.leaderX)}
-              height={TAPE.band}
+              height={TIMELINE.band}
             />
           )}
         </g>
@@ -86,7 +92,7 @@ export function TapeDrawing({
           transform={`translate(${x} 0)`}
         >
           <title>{`${words.transport.marks[mark.kind]} ${mark.label}`}</title>
-          <path d={minor ? `M0 ${TAPE.labels - 3}v5` : `M0 ${label === undefined ? 14 : 2}V${end}`} />
+          <path d={minor ? `M0 ${TIMELINE.labels - 3}v5` : `M0 ${label === undefined ? 14 : 2}V${end}`} />
           {label !== undefined && (
             <text x={label === 'left' ? -5 : 5} y={12} textAnchor={label === 'left' ? 'end' : 'start'}>
               {words.transport.marks[mark.kind]}
@@ -101,10 +107,10 @@ export function TapeDrawing({
           scene,
           words,
           (decided?.lines ?? []).map(({ points }) => points),
-          TAPE.labels,
+          TIMELINE.labels,
         );
         return (
-          <g key={band.term} className={`band ${termClass(band.term)}`} transform={`translate(${band.x} ${TAPE.labels})`}>
+          <g key={band.term} className={`band ${termClass(band.term)}`} transform={`translate(${band.x} ${TIMELINE.labels})`}>
             <text x={x} y={y}>
               {text}
             </text>
@@ -121,13 +127,13 @@ export function TapeDrawing({
         </path>
       ))}
       {scene.head > scene.playhead && (
-        <rect className="tape-future" x={scene.playhead} y={TAPE.labels} width={scene.head - scene.playhead} height={TAPE.band} />
+        <rect className="tape-future" x={scene.playhead} y={TIMELINE.labels} width={scene.head - scene.playhead} height={TIMELINE.band} />
       )}
       {scene.since !== undefined && (
         <g className="tape-forgotten">
           <title>{words.transport.forgottenExplained}</title>
-          <rect y={TAPE.labels} width={scene.since} height={TAPE.band} />
-          <path d={`M${scene.since} ${TAPE.labels - 4}V${end}`} />
+          <rect y={TIMELINE.labels} width={scene.since} height={TIMELINE.band} />
+          <path d={`M${scene.since} ${TIMELINE.labels - 4}V${end}`} />
           <text
             x={scene.since > PAST_WORDS ? scene.since - 6 : scene.since + 6}
             y={end - 8}

@@ -1,12 +1,12 @@
 /** Bookmarks and branches below the tape as SVG. Each is a button. */
 
 import type { JSX, KeyboardEvent } from 'react';
-import type { Catalogue } from '#web/i18n/en/messages.ts';
-import { STRIP, type StripBranch, type StripFlag, type TapeStrip } from '#web/features/timeline/drawing/tape-strip.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import { STRIP, type StripBranch, type StripFlag, type TimelineStrip } from '#web/features/timeline/drawing/tape-strip.ts';
 
-interface TapeStripProps {
-  readonly strip: TapeStrip;
-  readonly words: Catalogue;
+interface TimelineStripProps {
+  readonly strip: TimelineStrip;
+  readonly words: LocaleMessages;
   readonly onBookmark: (at: number) => void;
   readonly onBranch: (id: number) => void;
 }
@@ -27,7 +27,7 @@ function asButton(label: string, press: () => void) {
   };
 }
 
-function Flag({ flag, words, onBookmark }: { readonly flag: StripFlag } & Pick<TapeStripProps, 'words' | 'onBookmark'>): JSX.Element {
+function Flag({ flag, words, onBookmark }: { readonly flag: StripFlag } & Pick<TimelineStripProps, 'words' | 'onBookmark'>): JSX.Element {
   const { bookmark, x, named } = flag;
   return (
     <g
@@ -54,7 +54,7 @@ function Branch({
   width,
   words,
   onBranch,
-}: { readonly shape: StripBranch; readonly width: number } & Pick<TapeStripProps, 'words' | 'onBranch'>): JSX.Element {
+}: { readonly shape: StripBranch; readonly width: number } & Pick<TimelineStripProps, 'words' | 'onBranch'>): JSX.Element {
   const { branch, from, to, y, indirect } = shape;
   const name = words.branches.name(branch.id, branch.name);
   const left = to > width - 110;
@@ -86,7 +86,7 @@ function Branch({
   );
 }
 
-export function TapeStripDrawing({ strip, words, onBookmark, onBranch }: TapeStripProps): JSX.Element {
+export function TimelineStripDrawing({ strip, words, onBookmark, onBranch }: TimelineStripProps): JSX.Element {
   return (
     <svg className="tape-strip" width={strip.width} height={strip.height} role="group" aria-label={words.branches.title}>
       {strip.branches.map((shape) => (

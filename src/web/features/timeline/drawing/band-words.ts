@@ -3,8 +3,8 @@
  * there is room beside it.
  */
 
-import type { Catalogue } from '#web/i18n/en/messages.ts';
-import type { TapeBand, TapeScene } from '#web/features/timeline/drawing/tape-scene.ts';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import type { TimelineBand, TimelineScene } from '#web/features/timeline/drawing/tape-scene.ts';
 
 /** A line over the tape, px. */
 export type LinePoints = readonly (readonly [x: number, y: number])[];
@@ -27,7 +27,7 @@ const [ABOVE, BELOW] = [12, 5];
 /** A command is a small mark at the lower edge: its top, and half its width, px. */
 const COMMAND = { top: 21, half: 5 } as const;
 
-function bandText({ term, leader, leaderEnd }: TapeBand, width: number, words: Catalogue): string {
+function bandText({ term, leader, leaderEnd }: TimelineBand, width: number, words: LocaleMessages): string {
   const led = leaderEnd === undefined ? words.transport.leads : words.transport.led;
   const whole = leader === undefined ? words.transport.term(term) : led(term, leader);
   if (width > whole.length * CHARACTER + 12) return whole;
@@ -52,9 +52,9 @@ function passes(line: LinePoints, [left, right]: readonly [number, number], [top
  * @param lines lines over the tape; @param top of the bands
  */
 export function bandWords(
-  band: TapeBand,
-  { marks, commands, since }: TapeScene,
-  words: Catalogue,
+  band: TimelineBand,
+  { marks, commands, since }: TimelineScene,
+  words: LocaleMessages,
   lines: readonly LinePoints[],
   top: number,
 ): BandWords {

@@ -7,7 +7,7 @@ import { curveLinear, line, scaleLinear } from 'd3';
 import type { DecidedAnswer, DecidedLine } from '#protocol/why/decided.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import type { LinePoints } from '#web/features/timeline/drawing/band-words.ts';
-import { TAPE_EDGE, tapeDomain } from '#web/features/timeline/drawing/tape-scene.ts';
+import { TIMELINE_EDGE, timelineDomain } from '#web/features/timeline/drawing/tape-scene.ts';
 
 type Decided = Extract<DecidedAnswer, { readonly type: 'decided' }>;
 
@@ -23,7 +23,7 @@ export function decidedScene(
   { head, now, width }: { readonly head: number; readonly now: number; readonly width: number },
   rows: readonly [top: number, bottom: number],
 ): DecidedScene {
-  const x = scaleLinear([...tapeDomain(head, now)], [0, Math.max(1, width - TAPE_EDGE)]).clamp(true);
+  const x = scaleLinear([...timelineDomain(head, now)], [0, Math.max(1, width - TIMELINE_EDGE)]).clamp(true);
   const y = scaleLinear([0, 1], [rows[1], rows[0]]);
   const [from, to] = x.domain() as [number, number]; // a domain of two
   const drawn = line<Decided['curves'][number]['points'][number]>(

@@ -1,13 +1,13 @@
 /** The tape: virtual time from left to right, terms as bands, what happened as marks, now as the playhead. */
 
 import { scaleLinear } from 'd3';
-import type { TapeItem } from '#protocol/feed.ts';
+import type { TimelineItem } from '#protocol/feed.ts';
 import type { RelatedInstant, RelatedSide } from '#protocol/why/why.ts';
 import { round } from '#web/shared/drawing/point.ts';
 
-type Mark = Extract<TapeItem, { readonly type: 'mark' }>;
+type Mark = Extract<TimelineItem, { readonly type: 'mark' }>;
 
-export interface TapeBand {
+export interface TimelineBand {
   readonly term: number;
   readonly leader: string | undefined;
   readonly x: number;
@@ -18,7 +18,7 @@ export interface TapeBand {
   readonly leaderEnd: number | undefined;
 }
 
-export interface TapeMark {
+export interface TimelineMark {
   readonly mark: Mark;
   readonly x: number;
   /** On which side of the mark there is room for its word, if there is. */
@@ -29,10 +29,10 @@ export interface TapeMark {
   readonly later: boolean;
 }
 
-export interface TapeScene {
+export interface TimelineScene {
   readonly width: number;
-  readonly bands: readonly TapeBand[];
-  readonly marks: readonly TapeMark[];
+  readonly bands: readonly TimelineBand[];
+  readonly marks: readonly TimelineMark[];
   readonly commands: readonly { readonly x: number; readonly label: string; readonly later: boolean }[];
   readonly ticks: readonly { readonly x: number; readonly label: string }[];
   readonly playhead: number;
@@ -47,14 +47,14 @@ const SPAN_MIN = 5_000_000;
 const SPAN_MAX = 60_000_000;
 const LABEL_ROOM = 62;
 /** Room at the right end for the last tick's label, px. */
-export const TAPE_EDGE = 26;
+export const TIMELINE_EDGE = 26;
 
 /**
  * The stretch of time on the tape: all of it at first, then the newest minute, or the minute around an instant of the
  * past that lies before it.
  * @param head end of the run so far (µs); @param now the instant that is shown, not after it
  */
-export function tapeDomain(head: number, now = head): readonly [number, number] {
+export function timelineDomain(head: number, now = head): readonly [number, number] {
   const span = Math.min(SPAN_MAX, Math.max(SPAN_MIN, head * 1.12));
   const newest = Math.max(span, head + span * 0.06);
   if (now >= newest - span) return [newest - span, newest];
@@ -63,12 +63,12 @@ export function tapeDomain(head: number, now = head): readonly [number, number] 
 }
 
 /** The instant (µs) at a place of the tape, `x` px from its left end: within the run so far. */
-export function tapeInstantAt(x: number, head: number, now: number, width: number): number {
-  const scale = scaleLinear([...tapeDomain(head, now)], [0, Math.max(1, width - TAPE_EDGE)]);
+export function timelineInstantAt(x: number, head: number, now: number, width: number): number {
+  const scale = scaleLinear([...timelineDomain(head, now)], [0, Math.max(1, width - TIMELINE_EDGE)]);
   return Math.round(Math.min(head, Math.max(0, scale.invert(x))));
 }
 
-function bandsOf(tape: readonly TapeItem[], now: number, x: (at: number) => number): readonly TapeBand[] {
+function bandsOf(tape: readonly TimelineItem[], now: number, x: (at: number) => number): readonly TimelineBand[] {
   const terms = tape.filter((item) => item.type === 'term').sort((a, b) => a.from - b.from);
   return terms.flatMap((item, at) => {
     const from = x(item.from);
@@ -92,7 +92,7 @@ function bandsOf(tape: readonly TapeItem[], now: number, x: (at: number) => numb
 /** An election raises the term within this time of its timeout (µs), or it did not get that far. */
 const ELECTION_MAX = 100_000;
 
-function isMinor(mark: Mark, tape: readonly TapeItem[]): boolean {
+function isMinor(mark: Mark, tape: readonly TimelineItem[]): boolean {
   if (mark.kind !== 'election') return false;
   return !tape.some((item) => item.type === 'term' && item.from >= mark.at && item.from <= mark.at + ELECTION_MAX);
 }
@@ -102,11 +102,11 @@ function isMinor(mark: Mark, tape: readonly TapeItem[]): boolean {
  * @param head end of the run so far (µs), if an earlier instant is shown
  * @param since the earliest instant (µs) that can be gone to
  */
-export function tapeScene(tape: readonly TapeItem[], now: number, width: number, head = now, since = 0): TapeScene {
+export function timelineScene(tape: readonly TimelineItem[], now: number, width: number, head = now, since = 0): TimelineScene {
   const end = Math.max(now, head);
-  const domain = tapeDomain(end, now);
-  const scale = scaleLinear([...domain], [0, Math.max(1, width - TAPE_EDGE)]);
-  const marks: TapeMark[] = [];
+  const domain = timelineDomain(end, now);
+  const scale = scaleLinear([...domain], [0, Math.max(1, width - TIMELINE_EDGE)]);
+  const marks: TimelineMark[] = [];
   const commands: { x: number; label: string; later: boolean }[] = [];
   let free = -LABEL_ROOM;
   for (const item of tape.filter((each) => each.type === 'mark').sort((a, b) => a.at - b.at)) {
@@ -142,7 +142,7 @@ export interface LitInstant {
 
 /** Instants at their places on the tape: one for each half pixel and side, those that are not in sight left out. */
 export function litInstants(instants: readonly RelatedInstant[], head: number, now: number, width: number): readonly LitInstant[] {
-  const scale = scaleLinear([...tapeDomain(head, now)], [0, Math.max(1, width - TAPE_EDGE)]);
+  const scale = scaleLinear([...timelineDomain(head, now)], [0, Math.max(1, width - TIMELINE_EDGE)]);
   const lit = new Map<string, LitInstant>();
   for (const { at, side } of instants) {
     const x = Math.round(scale(at) * 2) / 2;

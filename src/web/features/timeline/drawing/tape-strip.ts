@@ -3,7 +3,7 @@
 import { scaleLinear } from 'd3';
 import type { BookmarkView, BranchView } from '#protocol/conductor.ts';
 import { round } from '#web/shared/drawing/point.ts';
-import { TAPE_EDGE, tapeDomain } from '#web/features/timeline/drawing/tape-scene.ts';
+import { TIMELINE_EDGE, timelineDomain } from '#web/features/timeline/drawing/tape-scene.ts';
 
 export interface StripFlag {
   readonly bookmark: BookmarkView;
@@ -25,7 +25,7 @@ export interface StripBranch {
   readonly indirect: boolean;
 }
 
-export interface TapeStrip {
+export interface TimelineStrip {
   readonly width: number;
   readonly height: number;
   readonly flags: readonly StripFlag[];
@@ -39,12 +39,12 @@ export const STRIP = { row: 18, rows: 3 } as const;
 const NAME_ROOM = 92;
 
 /** @param head end of the run so far (µs); @param now the instant that is shown */
-export function tapeStrip(
+export function timelineStrip(
   branches: readonly BranchView[],
   bookmarks: readonly BookmarkView[],
   { head, now, width }: { readonly head: number; readonly now: number; readonly width: number },
-): TapeStrip {
-  const scale = scaleLinear([...tapeDomain(head, now)], [0, Math.max(1, width - TAPE_EDGE)]);
+): TimelineStrip {
+  const scale = scaleLinear([...timelineDomain(head, now)], [0, Math.max(1, width - TIMELINE_EDGE)]);
   const inside = (at: number): number => round(Math.max(0, Math.min(width, scale(at))));
   let free = -Infinity;
   const flags = bookmarks

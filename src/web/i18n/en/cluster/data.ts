@@ -387,4 +387,4 @@ export const englishData = {
 };
 
 /** Everything that the data views say; each language has all of it. */
-export type DataWords = typeof englishData;
+export type DataMessages = typeof englishData;

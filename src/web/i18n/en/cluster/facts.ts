@@ -1,12 +1,12 @@
 /** Every fact of a run as an English sentence. */
 
-import type { FeedFact, FeedItem } from '#protocol/feed.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { RULE, type FactSentence } from '#web/i18n/fact-sentence.ts';
 import { englishFault } from '#web/i18n/en/cluster/faults.ts';
 import { englishPropertyName } from '#web/i18n/en/cluster/properties.ts';
 import { durationText } from '#web/i18n/measure.ts';
 
-type FactOf<T extends FeedFact['type']> = Extract<FeedFact, { readonly type: T }>;
+type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
 /** `a`, `a and b`, `a, b and c`. */
 export function englishList(names: readonly string[]): string {

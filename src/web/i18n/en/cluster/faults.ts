@@ -1,12 +1,12 @@
 /** Sentences about faults, in English. */
 
-import type { FeedFact } from '#protocol/feed.ts';
+import type { FeedEvent } from '#protocol/feed.ts';
 import type { FactSentence } from '#web/i18n/fact-sentence.ts';
 import { RULE } from '#web/i18n/fact-sentence.ts';
 import { faultSettings, type FaultSetting } from '#web/i18n/fault-setting.ts';
 
 export type FaultFact = Extract<
-  FeedFact,
+  FeedEvent,
   {
     readonly type:
       | 'crash-armed'

@@ -4,8 +4,8 @@ import type { LifeStage, RequestOutcome } from '#protocol/why/request-life.ts';
 import type { LogLevelName } from '#protocol/why/member-inspection.ts';
 import type { ClientOperation } from '#protocol/why/operations.ts';
 import type { SafetyGroup, SafetyProperty } from '#protocol/safety.ts';
-import { ENGLISH_PROPERTIES, type PropertyWords } from '#web/i18n/en/cluster/properties.ts';
-import { durationText, instantText } from '#web/i18n/measure.ts';
+import { ENGLISH_PROPERTIES, type PropertyMessages } from '#web/i18n/en/cluster/properties.ts';
+import { durationText, formatTime } from '#web/i18n/measure.ts';
 
 const GROUPS: Readonly<Record<SafetyGroup, string>> = {
   raft: 'Raft',
@@ -81,7 +81,7 @@ export const englishInspect = {
   message: {
     title: 'This message',
     field: (name: string): string => FIELDS[name] ?? name,
-    sent: (at: number, arrives: number): string => `sent at ${instantText(at)} s, arrives at ${instantText(arrives)} s`,
+    sent: (at: number, arrives: number): string => `sent at ${formatTime(at)} s, arrives at ${formatTime(arrives)} s`,
     actions: 'What can happen to it',
   },
   life: {
@@ -91,14 +91,14 @@ export const englishInspect = {
     empty: 'No request has been sent yet. Send one with “Request” (n), or type etcdctl in the terminal.',
     outcome: (outcome: RequestOutcome, micros: number | undefined): string =>
       `${OUTCOMES[outcome]}${micros === undefined ? '' : ` in ${durationText(micros)}`}`,
-    option: (label: string, at: number, outcome: RequestOutcome): string => `${instantText(at)} ${label}, ${OUTCOMES[outcome]}`,
+    option: (label: string, at: number, outcome: RequestOutcome): string => `${formatTime(at)} ${label}, ${OUTCOMES[outcome]}`,
     stage,
     stageTime: (from: number, to: number | undefined): string =>
       to === undefined
-        ? `since ${instantText(from)} s`
+        ? `since ${formatTime(from)} s`
         : to === from
-          ? `at ${instantText(from)} s`
-          : `${instantText(from)} s to ${instantText(to)} s`,
+          ? `at ${formatTime(from)} s`
+          : `${formatTime(from)} s to ${formatTime(to)} s`,
     decisive: 'filled: the answer waited for it · outlined: it did not',
     lost: 'lost',
     columns: { stage: 'Stage', time: 'Time', took: 'Took' },
@@ -157,27 +157,27 @@ export const englishInspect = {
     states: { holds: 'holds', violated: 'broken', unchecked: 'nothing to check yet' },
     times,
     group: (group: SafetyGroup): string => GROUPS[group],
-    property: (property: SafetyProperty): PropertyWords => ENGLISH_PROPERTIES[property],
-    goTo: (at: number): string => `Go to ${instantText(at)} s`,
+    property: (property: SafetyProperty): PropertyMessages => ENGLISH_PROPERTIES[property],
+    goTo: (at: number): string => `Go to ${formatTime(at)} s`,
     shows: 'The evidence',
     history: 'What clients asked for, and when it took effect',
     explained: '| when it took effect, in revision order · open on the right: outcome unknown',
     historyLimit: (count: number, seconds: number): string => `Shows up to ${count} requests from the last ${seconds} s.`,
     recordedSince: (since: number): string =>
-      `This run was saved by an earlier version. Requests before ${instantText(since)} s are not shown, and later results are not compared with them.`,
+      `This run was saved by an earlier version. Requests before ${formatTime(since)} s are not shown, and later results are not compared with them.`,
     commandLineOnly: 'checked only on the command line',
     scope:
       'The checks cover every cluster in this run. They compare each result with recent history: about the last 5,000 log entries and writes.',
     noHistory: (since: number): string =>
-      `No client has sent a request ${since > 0 ? `since ${instantText(since)} s` : 'yet'}. Send one to see it here.`,
+      `No client has sent a request ${since > 0 ? `since ${formatTime(since)} s` : 'yet'}. Send one to see it here.`,
     operation: ({ text, outcome, revision, member }: ClientOperation): string =>
       `${text}${member === undefined ? '' : ` at ${member}`}: ${{ open: 'not answered yet', ok: revision > 0 ? `revision ${revision}` : 'done', failed: 'failed', unknown: 'may or may not have happened' }[outcome]}`,
     interval: (from: number, to: number | undefined): string =>
-      `${instantText(from)} s to ${to === undefined ? '…' : `${instantText(to)} s`}`,
+      `${formatTime(from)} s to ${to === undefined ? '…' : `${formatTime(to)} s`}`,
     columns: { client: 'Client', operation: 'Operation', time: 'Time' },
     breakHint: 'Every run is checked. To see a guarantee break, start a run that breaks a rule on purpose:',
     breakLine: 'play new --break commit-without-majority',
   },
 };
 
-export type InspectWords = typeof englishInspect;
+export type InspectMessages = typeof englishInspect;

@@ -3,7 +3,7 @@
 import type { SafetyProperty } from '#protocol/safety.ts';
 
 /** What a property is called, what it means in one sentence, and where it is written. */
-export interface PropertyWords {
+export interface PropertyMessages {
   readonly name: string;
   readonly meaning: string;
   readonly source: string;
@@ -11,7 +11,7 @@ export interface PropertyWords {
 
 const RAFT = 'Raft, figure 3';
 
-export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>> = {
+export const ENGLISH_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessages>> = {
   'election-safety': { name: 'Election safety', meaning: 'A term has at most one leader.', source: `${RAFT}, §5.2` },
   'leader-append-only': {
     name: 'Leader append-only',

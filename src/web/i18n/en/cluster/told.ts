@@ -3,16 +3,16 @@
  * same with its reasons.
  */
 
-import type { FeedFact, FeedItem } from '#protocol/feed.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import type { MessageView } from '#protocol/frame.ts';
 import { englishFact, englishList } from '#web/i18n/en/cluster/facts.ts';
-import { isVisitor } from '#web/i18n/visitor.ts';
+import { isUser } from '#web/i18n/visitor.ts';
 
-type FactOf<T extends FeedFact['type']> = Extract<FeedFact, { readonly type: T }>;
+type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
 const entries = (count: number, index: number): string => (count > 1 ? `entries ${index - count + 1}–${index}` : `entry ${index}`);
 const about = (label: string): string => (label === '' ? '' : `: ${label}`);
-const client = (name: string): string => (isVisitor(name) ? 'you' : name);
+const client = (name: string): string => (isUser(name) ? 'you' : name);
 
 function refusal({ reason, votedFor, leader }: FactOf<'vote-refused'>): string {
   switch (reason) {
@@ -39,7 +39,7 @@ function resignation({ reason, byMember }: FactOf<'stepped-down'>): string {
 }
 
 /** What Raft does. */
-function raftStep(who: string, term: number | undefined, fact: FeedFact): string | undefined {
+function raftStep(who: string, term: number | undefined, fact: FeedEvent): string | undefined {
   switch (fact.type) {
     case 'election-timeout':
       return `${who} has not heard from a leader for too long.`;
@@ -63,7 +63,7 @@ function raftStep(who: string, term: number | undefined, fact: FeedFact): string
 }
 
 /** What becomes of an entry. */
-function logStep(who: string, fact: FeedFact): string | undefined {
+function logStep(who: string, fact: FeedEvent): string | undefined {
   switch (fact.type) {
     case 'appended':
       return `${who} adds ${entries(fact.count, fact.index)} to its log${about(fact.label)}.`;
@@ -89,10 +89,10 @@ function logStep(who: string, fact: FeedFact): string | undefined {
 }
 
 /** What a client sees. */
-function clientStep(who: string, member: string | undefined, fact: FeedFact): string | undefined {
+function clientStep(who: string, member: string | undefined, fact: FeedEvent): string | undefined {
   switch (fact.type) {
     case 'request':
-      return `${isVisitor(fact.client) ? 'Your request' : `A request from ${fact.client}`} reaches ${member ?? 'the cluster'}${about(fact.label)}.`;
+      return `${isUser(fact.client) ? 'Your request' : `A request from ${fact.client}`} reaches ${member ?? 'the cluster'}${about(fact.label)}.`;
     case 'forwarded':
       return `${who} is not the leader, so it forwards the request to ${fact.to}.`;
     case 'answered':

@@ -488,4 +488,4 @@ export const englishWhy = {
   followed: 'The life of this request',
 };
 
-export type WhyWords = typeof englishWhy;
+export type ExplainMessages = typeof englishWhy;

@@ -2,7 +2,7 @@
 
 import type { AskedOutcome, DecidedLine } from '#protocol/why/decided.ts';
 import type { SafetyProperty } from '#protocol/safety.ts';
-import { instantText, percentText } from '#web/i18n/measure.ts';
+import { formatTime, percentText } from '#web/i18n/measure.ts';
 
 const LINES: Readonly<Record<DecidedLine, string>> = {
   recorded: 'with everything done later',
@@ -27,15 +27,15 @@ export const englishDecided = {
   cancel: 'Cancel',
   close: 'Close the answer',
   /** A command of the run. */
-  byCommand: (at: number): string => `At ${instantText(at)} s, by this command:`,
+  byCommand: (at: number): string => `At ${formatTime(at)} s, by this command:`,
   /** Other latencies or election timeouts would have led elsewhere. */
-  byChance: (at: number): string => `At ${instantText(at)} s, by chance:`,
+  byChance: (at: number): string => `At ${formatTime(at)} s, by chance:`,
   /** What chance decides. */
   drawn: 'Chance decides latencies, losses, and the election timeout that a member draws when it becomes a follower.',
   likely: (from: number, to: number): string =>
     `Before it, ${percentText(from)} of the replays end this way; after it, ${percentText(to)}.`,
   before: 'Go to just before',
-  beginning: (at: number): string => `As early as ${instantText(at)} s, nearly every replay ended this way.`,
+  beginning: (at: number): string => `As early as ${formatTime(at)} s, nearly every replay ended this way.`,
   gradually: 'Not at one instant: it became likely little by little.',
   absent: 'This cannot be answered: that part of the run is no longer in memory.',
   failed: (detail: string): string => `The run could not be replayed: ${detail}`,

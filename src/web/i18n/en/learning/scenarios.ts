@@ -3,12 +3,12 @@
 import type { ScenarioId } from '#protocol/scenario.ts';
 
 /** What a scenario is called, and what it shows in one sentence. */
-export interface ScenarioWords {
+export interface ScenarioMessages {
   readonly name: string;
   readonly shows: string;
 }
 
-const SCENARIOS: Readonly<Record<ScenarioId, ScenarioWords>> = {
+const SCENARIOS: Readonly<Record<ScenarioId, ScenarioMessages>> = {
   'leader-killed': {
     name: 'The leader dies',
     shows: 'Three members lose their leader; one of the others runs out of patience, asks for votes and leads the next term.',

@@ -1,20 +1,20 @@
 /** A member that a person decides for, in English: "you" are the member. */
 
-import type { Decision, DecisionName, OwnReason, QuestionKind } from '#base/decision.ts';
-import type { AskedView, VerdictView } from '#protocol/takeover.ts';
+import type { ManualAction, DecisionName, OwnReason, QuestionKind } from '#base/decision.ts';
+import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 
 /** Several names as one reads them aloud. */
 const listed = (names: readonly string[]): string => names.join(names.length > 2 ? ', ' : ' and ');
 
-const entries = ({ entries: sent }: AskedView): string => {
+const entries = ({ entries: sent }: DecisionPrompt): string => {
   const [first, last] = [sent[0]?.index, sent.at(-1)?.index];
   return first === last ? `entry ${first ?? 0}` : `entries ${first ?? 0} to ${last ?? 0}`;
 };
 
 /** How many members are known to have the log up to an index, the leader among them. */
-const holders = ({ others }: AskedView, index: number): number => 1 + others.filter((other) => other.index >= index).length;
+const holders = ({ others }: DecisionPrompt, index: number): number => 1 + others.filter((other) => other.index >= index).length;
 
-const QUESTIONS: Readonly<Record<QuestionKind, (asked: AskedView) => string>> = {
+const QUESTIONS: Readonly<Record<QuestionKind, (asked: DecisionPrompt) => string>> = {
   vote: ({ from, term, place }) =>
     `${from} asks for your vote in term ${term}. Its log ends with entry ${place.index} of term ${place.term}.`,
   'pre-vote': ({ from, term, place }) =>
@@ -112,17 +112,17 @@ const OF_A_PROBE: (typeof CHOICES)['append'] = {
   ignore: IGNORE,
 };
 
-const choicesOf = ({ kind, entries: sent }: AskedView): (typeof CHOICES)['append'] =>
+const choicesOf = ({ kind, entries: sent }: DecisionPrompt): (typeof CHOICES)['append'] =>
   kind === 'append' && sent.length === 0 ? OF_A_PROBE : CHOICES[kind];
 
-function choiceText(asked: AskedView, { does, index = 0 }: Decision): string {
+function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
   const { kind, self } = asked;
   if (kind === 'commit') return index === self.commit ? `Up to entry ${index}, as before` : `Up to entry ${index}`;
   return choicesOf(asked)[does]?.text ?? does;
 }
 
 /** Why the member does what it does. */
-const REASONS: Readonly<Record<OwnReason, (asked: AskedView) => string>> = {
+const REASONS: Readonly<Record<OwnReason, (asked: DecisionPrompt) => string>> = {
   free: ({ kind }) =>
     kind === 'vote'
       ? 'You had not voted in this term, and its log is not behind yours.'
@@ -202,19 +202,19 @@ export const englishTakeover = {
   paused: 'Time is paused.',
   past: 'This is the past. Go back to the present to decide, or let time run from here.',
   down: (member: string): string => `${member} is not running, so it gets no messages.`,
-  self: ({ self }: AskedView): readonly (readonly [string, string])[] => [
+  self: ({ self }: DecisionPrompt): readonly (readonly [string, string])[] => [
     ['Term', `${self.term}`],
     ['Your vote', self.vote ?? 'not cast'],
     ['Leader', self.lead ?? 'none'],
     ['Log ends', `${self.last.index}, term ${self.last.term}`],
     ['Committed', `${self.commit}`],
   ],
-  question: (asked: AskedView): string => QUESTIONS[asked.kind](asked),
+  question: (asked: DecisionPrompt): string => QUESTIONS[asked.kind](asked),
   yours: 'Yours',
   choices: 'What you can do',
   choice: choiceText,
-  chosen: (asked: AskedView, chosen: Decision): string => `${choiceText(asked, chosen)}.`,
-  because: (asked: AskedView, { does, index = 0 }: Decision): string =>
+  chosen: (asked: DecisionPrompt, chosen: ManualAction): string => `${choiceText(asked, chosen)}.`,
+  because: (asked: DecisionPrompt, { does, index = 0 }: ManualAction): string =>
     asked.kind === 'commit' ? `${holders(asked, index)} of ${asked.others.length + 1} have it.` : (choicesOf(asked)[does]?.because ?? ''),
   upTo: 'Committed up to entry',
   decide: 'Decide',
@@ -228,4 +228,4 @@ export const englishTakeover = {
   broken: 'Broken:',
 };
 
-export type TakeoverWords = typeof englishTakeover;
+export type TakeoverMessages = typeof englishTakeover;

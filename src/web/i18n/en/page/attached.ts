@@ -1,8 +1,8 @@
 /** The page of a real cluster, in English. */
 
-import type { Trouble } from '#protocol/attached.ts';
+import type { RemoteFailure } from '#protocol/attached.ts';
 
-const TROUBLES: Readonly<Record<Trouble, string>> = {
+const TROUBLES: Readonly<Record<RemoteFailure, string>> = {
   refused: 'nothing is listening there',
   silent: 'does not answer',
   'unknown-host': 'no machine has this name',
@@ -136,4 +136,4 @@ export const englishAttached = {
 };
 
 /** Each language has all of it. */
-export type AttachedWords = typeof englishAttached;
+export type RemoteMessages = typeof englishAttached;

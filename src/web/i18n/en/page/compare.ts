@@ -1,16 +1,16 @@
 /** Two branches side by side, in English. */
 
-import { instantText } from '#web/i18n/measure.ts';
+import { formatTime } from '#web/i18n/measure.ts';
 
 export const englishCompare = {
   title: 'Two branches side by side',
   compare: 'Compare with the current one',
   working: 'Replaying both from where they diverge…',
   gone: 'One of the branches no longer exists.',
-  parted: (at: number): string => `They diverge at ${instantText(at)} s. The first event that differs:`,
-  same: (at: number): string => `Up to ${instantText(at)} s the two are identical, event by event.`,
+  parted: (at: number): string => `They diverge at ${formatTime(at)} s. The first event that differs:`,
+  same: (at: number): string => `Up to ${formatTime(at)} s the two are identical, event by event.`,
   nothing: 'nothing',
-  membersAt: (at: number): string => `The members at ${instantText(at)} s`,
+  membersAt: (at: number): string => `The members at ${formatTime(at)} s`,
   alike: (names: readonly string[]): string => `No difference: ${names.join(', ')}.`,
   equal: 'The members do not differ.',
   what: 'What',

@@ -178,4 +178,4 @@ export const englishControls = {
   undone: (line: string): string => (line === '' ? 'The last command was undone.' : `Undone: ${line}.`),
 };
 
-export type ControlWords = typeof englishControls;
+export type ControlMessages = typeof englishControls;

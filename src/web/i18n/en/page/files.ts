@@ -2,7 +2,7 @@
 
 import { kindText, type OtherKind } from '#base/files/kind.ts';
 import { problemText } from '#base/files/problem.ts';
-import type { Unopened } from '#protocol/shared-run.ts';
+import type { OpenFileError } from '#protocol/shared-run.ts';
 
 /** What can be done with a file that the page does not open; empty where there is nothing to say. */
 const WAYS: Readonly<Record<OtherKind, string>> = {
@@ -19,7 +19,7 @@ const WAYS: Readonly<Record<OtherKind, string>> = {
   binary: '',
 };
 
-function reasonText(reason: Unopened): string {
+function reasonText(reason: OpenFileError): string {
   switch (reason.type) {
     case 'unreadable':
       return 'the browser cannot read it.';
@@ -37,5 +37,6 @@ function reasonText(reason: Unopened): string {
 }
 
 export const englishFiles = {
-  notOpened: (name: string, reason: Unopened): string => `${name} was not opened: ${reasonText(reason)}\nThe current cluster is unchanged.`,
+  notOpened: (name: string, reason: OpenFileError): string =>
+    `${name} was not opened: ${reasonText(reason)}\nThe current cluster is unchanged.`,
 };

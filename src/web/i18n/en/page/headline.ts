@@ -2,24 +2,24 @@
 
 import { englishList } from '#web/i18n/en/cluster/facts.ts';
 import { ENGLISH_PROPERTIES } from '#web/i18n/en/cluster/properties.ts';
-import { instantText } from '#web/i18n/measure.ts';
-import { joinPhrases, say, type Phrase } from '#web/i18n/phrase.ts';
-import type { Situation } from '#web/i18n/situation.ts';
+import { formatTime } from '#web/i18n/measure.ts';
+import { joinPhrases, say, type RichText } from '#web/i18n/phrase.ts';
+import type { ClusterSummary } from '#web/i18n/situation.ts';
 
-const are = (names: readonly string[], what: string): Phrase => [
+const are = (names: readonly string[], what: string): RichText => [
   { text: englishList(names), strong: true },
   { text: ` ${names.length === 1 ? 'is' : 'are'} ${what}.`, strong: false },
 ];
 
-const asking = (names: readonly string[]): Phrase =>
+const asking = (names: readonly string[]): RichText =>
   names.length === 1 ? say`No leader. ${names[0] ?? ''} is asking for votes.` : say`No leader. ${englishList(names)} are asking for votes.`;
 
 /** What is wrong, the worst first, at most two things. */
-function troubles(situation: Situation): readonly Phrase[] {
+function troubles(situation: ClusterSummary): readonly RichText[] {
   const { crashed, dead, frozen } = situation;
   const stale = situation.headline.type === 'leader' ? situation.headline.stale : [];
   const cutOff = situation.cutOff.filter((name) => !stale.includes(name));
-  const all: Phrase[] = [];
+  const all: RichText[] = [];
   if (crashed.length > 0) all.push(say`${englishList(crashed)} crashed.`);
   if (stale.length > 0)
     all.push(stale.length === 1 ? say`${englishList(stale)} still thinks it leads.` : say`${englishList(stale)} still think they lead.`);
@@ -30,16 +30,16 @@ function troubles(situation: Situation): readonly Phrase[] {
 }
 
 /** The sentence above the stage. */
-export function englishHeadline(situation: Situation): Phrase {
+export function englishHeadline(situation: ClusterSummary): RichText {
   const { broken } = situation;
   if (broken === undefined) return standing(situation);
   const name = ENGLISH_PROPERTIES[broken.property].name;
   const more = broken.others === 0 ? '' : broken.others === 1 ? ', and one more guarantee' : `, and ${broken.others} more guarantees`;
-  return joinPhrases([say`Guarantee broken at ${instantText(broken.at)} s: “${name}”${more}.`, standing(situation)], ' ');
+  return joinPhrases([say`Guarantee broken at ${formatTime(broken.at)} s: “${name}”${more}.`, standing(situation)], ' ');
 }
 
 /** Who leads, what is committed, who is not well. */
-function standing(situation: Situation): Phrase {
+function standing(situation: ClusterSummary): RichText {
   const { headline } = situation;
   switch (headline.type) {
     case 'booting':

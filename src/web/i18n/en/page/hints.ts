@@ -1,10 +1,10 @@
 /** The hints in English. */
 
 import { englishList } from '#web/i18n/en/cluster/facts.ts';
-import type { HintId, HintWords } from '#web/i18n/hint-id.ts';
+import type { HintId, HintMessages } from '#web/i18n/hint-id.ts';
 
 /** What each hint says, and its button. */
-export const englishHints: Readonly<Record<HintId, HintWords>> = {
+export const englishHints: Readonly<Record<HintId, HintMessages>> = {
   'wait-election': {
     text: () => 'Each member waits a random time for a leader. The first to run out of patience asks the others for their votes.',
     action: undefined,

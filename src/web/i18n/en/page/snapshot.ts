@@ -29,4 +29,4 @@ export const englishSnapshot = {
 };
 
 /** Each language has all of it. */
-export type SnapshotWords = typeof englishSnapshot;
+export type SnapshotMessages = typeof englishSnapshot;

@@ -27,4 +27,4 @@ export const englishViews = {
   stoppedAt: (condition: string, at: string): string => `Stopped at ${at}: ${condition}`,
 };
 
-export type ViewWords = typeof englishViews;
+export type ViewMessages = typeof englishViews;

@@ -1,8 +1,8 @@
 /** 数据视图的中文。 */
 
-import type { DataWords } from '#web/i18n/en/cluster/data.ts';
+import type { DataMessages } from '#web/i18n/en/cluster/data.ts';
 
-export const chineseData: DataWords = {
+export const chineseData: DataMessages = {
   title: '数据视图',
   views: {
     keys: '键',

@@ -1,13 +1,13 @@
 /** Every fact of a run as a Chinese sentence. */
 
-import type { FeedFact, FeedItem } from '#protocol/feed.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { CHINESE_RULE as RULE, type FactSentence } from '#web/i18n/fact-sentence.ts';
 import { chineseFault } from '#web/i18n/zh-CN/cluster/faults.ts';
 import { chinesePropertyName } from '#web/i18n/zh-CN/cluster/properties.ts';
 import { violationInChinese } from '#web/i18n/zh-CN/cluster/violations.ts';
 import { durationText } from '#web/i18n/measure.ts';
 
-type FactOf<T extends FeedFact['type']> = Extract<FeedFact, { readonly type: T }>;
+type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
 /** `a`, `a 和 b`, `a、b 和 c`. */
 export function chineseList(names: readonly string[]): string {

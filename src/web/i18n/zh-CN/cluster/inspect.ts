@@ -3,9 +3,9 @@
 import { violationInChinese } from '#web/i18n/zh-CN/cluster/violations.ts';
 import type { LifeStage, RequestOutcome } from '#protocol/why/request-life.ts';
 import type { SafetyGroup } from '#protocol/safety.ts';
-import { bytesText, type InspectWords } from '#web/i18n/en/cluster/inspect.ts';
+import { bytesText, type InspectMessages } from '#web/i18n/en/cluster/inspect.ts';
 import { CHINESE_PROPERTIES } from '#web/i18n/zh-CN/cluster/properties.ts';
-import { durationText, instantText } from '#web/i18n/measure.ts';
+import { durationText, formatTime } from '#web/i18n/measure.ts';
 
 const GROUPS: Readonly<Record<SafetyGroup, string>> = { raft: 'Raft', clients: '读与写', watch: '监听 watch', stores: '存储' };
 const OUTCOMES: Readonly<Record<RequestOutcome, string>> = { waiting: '等待中', done: '完成', failed: '失败', 'given-up': '已放弃' };
@@ -56,11 +56,11 @@ const FIELDS: Readonly<Record<string, string>> = {
   method: '调用的方法',
 };
 
-export const chineseInspect: InspectWords = {
+export const chineseInspect: InspectMessages = {
   message: {
     title: '这条消息',
     field: (name) => FIELDS[name] ?? name,
-    sent: (at, arrives) => `${instantText(at)} s 发出，${instantText(arrives)} s 到达`,
+    sent: (at, arrives) => `${formatTime(at)} s 发出，${formatTime(arrives)} s 到达`,
     actions: '可以对它做什么',
   },
   life: {
@@ -69,14 +69,14 @@ export const chineseInspect: InspectWords = {
     newest: '选择一个请求 …',
     empty: '还没有发送过请求。用“请求”（n）发送一个，或在终端里输入 etcdctl。',
     outcome: (outcome, micros) => `${OUTCOMES[outcome]}${micros === undefined ? '' : `，用时 ${durationText(micros)}`}`,
-    option: (label, at, outcome) => `${instantText(at)} ${label}，${OUTCOMES[outcome]}`,
+    option: (label, at, outcome) => `${formatTime(at)} ${label}，${OUTCOMES[outcome]}`,
     stage,
     stageTime: (from, to) =>
       to === undefined
-        ? `自 ${instantText(from)} s`
+        ? `自 ${formatTime(from)} s`
         : to === from
-          ? `${instantText(from)} s`
-          : `${instantText(from)} s 到 ${instantText(to)} s`,
+          ? `${formatTime(from)} s`
+          : `${formatTime(from)} s 到 ${formatTime(to)} s`,
     decisive: '实心：响应前必须完成 · 空心：无需等待',
     lost: '丢失',
     columns: { stage: '阶段', time: '时间', took: '用时' },
@@ -130,18 +130,18 @@ export const chineseInspect: InspectWords = {
     times: (count) => `检查了 ${count.toLocaleString('en')} 次`,
     group: (group) => GROUPS[group],
     property: (property) => CHINESE_PROPERTIES[property],
-    goTo: (at) => `转到 ${instantText(at)} s`,
+    goTo: (at) => `转到 ${formatTime(at)} s`,
     shows: '依据',
     history: '客户端的请求与生效时刻',
     explained: '| 生效时刻，按修订版本排序 · 右端开口：是否生效未知',
     historyLimit: (count, seconds) => `最多显示最近 ${seconds} s 内的 ${count} 个请求。`,
-    recordedSince: (since) => `这次运行由较早的版本保存。${instantText(since)} s 之前的请求不会显示，之后的结果也不会与它们比较。`,
+    recordedSince: (since) => `这次运行由较早的版本保存。${formatTime(since)} s 之前的请求不会显示，之后的结果也不会与它们比较。`,
     commandLineOnly: '仅在命令行中检查',
     scope: '检查覆盖这次运行中的所有集群。每个结果都与近期的历史比较：大约是最近 5,000 个日志条目和写入。',
-    noHistory: (since) => `${since > 0 ? `${instantText(since)} s 以来` : '还'}没有客户端请求。发送一个请求，就会出现在这里。`,
+    noHistory: (since) => `${since > 0 ? `${formatTime(since)} s 以来` : '还'}没有客户端请求。发送一个请求，就会出现在这里。`,
     operation: ({ text, outcome, revision, member }) =>
       `${text}${member === undefined ? '' : `（${member}）`}：${{ open: '尚无响应', ok: revision > 0 ? `修订版本 ${revision}` : '完成', failed: '失败', unknown: '是否生效未知' }[outcome]}`,
-    interval: (from, to) => `${instantText(from)} s 到 ${to === undefined ? '…' : `${instantText(to)} s`}`,
+    interval: (from, to) => `${formatTime(from)} s 到 ${to === undefined ? '…' : `${formatTime(to)} s`}`,
     columns: { client: '客户端', operation: '操作', time: '时间' },
     breakHint: '每次运行都会检查。想看保证被破坏，请开始一次故意违反规则的运行：',
     breakLine: 'play new --break commit-without-majority',

@@ -1,11 +1,11 @@
 /** What must hold in every run, in Chinese. */
 
 import type { SafetyProperty } from '#protocol/safety.ts';
-import type { PropertyWords } from '#web/i18n/en/cluster/properties.ts';
+import type { PropertyMessages } from '#web/i18n/en/cluster/properties.ts';
 
 const RAFT = 'Raft 图 3';
 
-export const CHINESE_PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>> = {
+export const CHINESE_PROPERTIES: Readonly<Record<SafetyProperty, PropertyMessages>> = {
   'election-safety': { name: '选举安全 election safety', meaning: '一个任期最多有一个领导者。', source: `${RAFT}，§5.2` },
   'leader-append-only': { name: '领导者只追加', meaning: '领导者从不改动或删除自己日志中的条目，只会追加。', source: `${RAFT}，§5.3` },
   'log-matching': {

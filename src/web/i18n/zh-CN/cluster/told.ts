@@ -1,17 +1,17 @@
 /** What just happened, in one short Chinese sentence. */
 
-import type { FeedFact, FeedItem } from '#protocol/feed.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import type { englishTold } from '#web/i18n/en/cluster/told.ts';
 import { chineseSentence } from '#web/i18n/fact-sentence.ts';
-import { isVisitor } from '#web/i18n/visitor.ts';
+import { isUser } from '#web/i18n/visitor.ts';
 
-type FactOf<T extends FeedFact['type']> = Extract<FeedFact, { readonly type: T }>;
+type FactOf<T extends FeedEvent['type']> = Extract<FeedEvent, { readonly type: T }>;
 
 const entries = (count: number, index: number): string => (count > 1 ? `条目 ${index - count + 1}–${index}` : `条目 ${index}`);
 const about = (label: string): string => (label === '' ? '' : `：${label}`);
 /** Within a sentence: around a Latin name there are spaces. */
-const client = (name: string): string => (isVisitor(name) ? '你' : ` ${name} `);
+const client = (name: string): string => (isUser(name) ? '你' : ` ${name} `);
 
 function refusal({ reason, votedFor, leader }: FactOf<'vote-refused'>): string {
   switch (reason) {
@@ -37,7 +37,7 @@ function resignation({ reason, byMember }: FactOf<'stepped-down'>): string {
   }
 }
 
-function raftStep(who: string, term: number | undefined, fact: FeedFact): string | undefined {
+function raftStep(who: string, term: number | undefined, fact: FeedEvent): string | undefined {
   switch (fact.type) {
     case 'election-timeout':
       return `${who} 太久没有收到领导者的消息。`;
@@ -60,7 +60,7 @@ function raftStep(who: string, term: number | undefined, fact: FeedFact): string
   }
 }
 
-function logStep(who: string, fact: FeedFact): string | undefined {
+function logStep(who: string, fact: FeedEvent): string | undefined {
   switch (fact.type) {
     case 'appended':
       return `${who} 把${entries(fact.count, fact.index)} 追加到自己的日志${about(fact.label)}。`;
@@ -85,10 +85,10 @@ function logStep(who: string, fact: FeedFact): string | undefined {
   }
 }
 
-function clientStep(who: string, member: string | undefined, fact: FeedFact): string | undefined {
+function clientStep(who: string, member: string | undefined, fact: FeedEvent): string | undefined {
   switch (fact.type) {
     case 'request':
-      return `${isVisitor(fact.client) ? '你' : `${fact.client} `}的请求到达${member === undefined ? '集群' : ` ${member}`}${about(fact.label)}。`;
+      return `${isUser(fact.client) ? '你' : `${fact.client} `}的请求到达${member === undefined ? '集群' : ` ${member}`}${about(fact.label)}。`;
     case 'forwarded':
       return `${who} 不是领导者，把请求转发给 ${fact.to}。`;
     case 'answered':

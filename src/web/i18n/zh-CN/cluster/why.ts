@@ -3,7 +3,7 @@
 import type { MessageView } from '#protocol/frame.ts';
 import type { BallotReason, MissingReason, SilenceReason, WhyFact, WhyQuestion } from '#protocol/why/why.ts';
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
-import type { WhySentence, WhyWords } from '#web/i18n/en/cluster/why.ts';
+import type { WhySentence, ExplainMessages } from '#web/i18n/en/cluster/why.ts';
 import { CHINESE_RULE as RULE, chineseSentence } from '#web/i18n/fact-sentence.ts';
 import { durationText } from '#web/i18n/measure.ts';
 
@@ -433,7 +433,7 @@ function reason(fact: WhyFact): WhySentence {
   }
 }
 
-export const chineseWhy: WhyWords = {
+export const chineseWhy: ExplainMessages = {
   question,
   reason,
   title: '为什么',

@@ -1,7 +1,7 @@
 /** 页面上的“这是何时决定的？”。 */
 
 import type { englishDecided } from '#web/i18n/en/learning/decided.ts';
-import { instantText, percentText } from '#web/i18n/measure.ts';
+import { formatTime, percentText } from '#web/i18n/measure.ts';
 
 export const chineseDecided: typeof englishDecided = {
   ask: '这是何时决定的？',
@@ -20,12 +20,12 @@ export const chineseDecided: typeof englishDecided = {
   working: '正在用不同的随机选择重放这次运行…',
   cancel: '取消',
   close: '关闭结果',
-  byCommand: (at) => `在 ${instantText(at)} s，由这条命令决定：`,
-  byChance: (at) => `在 ${instantText(at)} s，由偶然决定：`,
+  byCommand: (at) => `在 ${formatTime(at)} s，由这条命令决定：`,
+  byChance: (at) => `在 ${formatTime(at)} s，由偶然决定：`,
   drawn: '由偶然决定的是延迟、丢包，以及成员成为跟随者时抽到的选举超时。',
   likely: (from, to) => `在此之前，${percentText(from)} 的重放得到这个结局；在此之后是 ${percentText(to)}。`,
   before: '转到前一刻',
-  beginning: (at) => `早在 ${instantText(at)} s，几乎每次重放就都是这个结局。`,
+  beginning: (at) => `早在 ${formatTime(at)} s，几乎每次重放就都是这个结局。`,
   gradually: '不是在某一刻：它是逐渐变得可能的。',
   absent: '无法查明：那一段运行已不在内存中。',
   failed: (detail) => `无法重放这次运行：${detail}`,

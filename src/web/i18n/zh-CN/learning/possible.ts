@@ -1,16 +1,16 @@
 /** 页面上的“这种状态可能吗？”。 */
 
 import { withoutVote } from '#analysis/reachability/answer-text.ts';
-import type { Drawing } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/drawing.ts';
 import type { Breach, Place } from '#analysis/reachability/rules.ts';
 import type { englishPossible } from '#web/i18n/en/learning/possible.ts';
 
-function neverThere(drawing: Drawing, term: number): string {
+function neverThere(drawing: StateSketch, term: number): string {
   const names = withoutVote(drawing, term);
   return names.length === 0 ? '' : `${names.join('、')} 从未进入该任期。`;
 }
 
-function breach(drawing: Drawing, found: Breach): string {
+function breach(drawing: StateSketch, found: Breach): string {
   const { rule, entry, term, other } = found;
   const nameOf = (place: Place | undefined): string => drawing[place?.member ?? 0]?.name ?? '';
   const name = nameOf(found);

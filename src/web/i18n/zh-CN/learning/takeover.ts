@@ -1,17 +1,17 @@
 /** A member that a person decides for, in Chinese: “你” is the member. */
 
-import type { Decision, DecisionName, OwnReason, QuestionKind } from '#base/decision.ts';
-import type { AskedView, VerdictView } from '#protocol/takeover.ts';
-import type { TakeoverWords } from '#web/i18n/en/learning/takeover.ts';
+import type { ManualAction, DecisionName, OwnReason, QuestionKind } from '#base/decision.ts';
+import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
+import type { TakeoverMessages } from '#web/i18n/en/learning/takeover.ts';
 
-const entries = ({ entries: sent }: AskedView): string => {
+const entries = ({ entries: sent }: DecisionPrompt): string => {
   const [first, last] = [sent[0]?.index, sent.at(-1)?.index];
   return first === last ? `条目 ${first ?? 0}` : `条目 ${first ?? 0} 到 ${last ?? 0}`;
 };
 
-const holders = ({ others }: AskedView, index: number): number => 1 + others.filter((other) => other.index >= index).length;
+const holders = ({ others }: DecisionPrompt, index: number): number => 1 + others.filter((other) => other.index >= index).length;
 
-const QUESTIONS: Readonly<Record<QuestionKind, (asked: AskedView) => string>> = {
+const QUESTIONS: Readonly<Record<QuestionKind, (asked: DecisionPrompt) => string>> = {
   vote: ({ from, term, place }) => `${from} 请你在任期 ${term} 投它一票。它的日志以任期 ${place.term} 的条目 ${place.index} 结尾。`,
   'pre-vote': ({ from, term, place }) => `${from} 问你：在任期 ${term} 会投它吗？它的日志以任期 ${place.term} 的条目 ${place.index} 结尾。`,
   votes: ({ from, votes, majority }) =>
@@ -102,16 +102,16 @@ const OF_A_PROBE: (typeof CHOICES)['append'] = {
   ignore: IGNORE,
 };
 
-const choicesOf = ({ kind, entries: sent }: AskedView): (typeof CHOICES)['append'] =>
+const choicesOf = ({ kind, entries: sent }: DecisionPrompt): (typeof CHOICES)['append'] =>
   kind === 'append' && sent.length === 0 ? OF_A_PROBE : CHOICES[kind];
 
-function choiceText(asked: AskedView, { does, index = 0 }: Decision): string {
+function choiceText(asked: DecisionPrompt, { does, index = 0 }: ManualAction): string {
   const { kind, self } = asked;
   if (kind === 'commit') return index === self.commit ? `到条目 ${index}，和之前一样` : `到条目 ${index}`;
   return choicesOf(asked)[does]?.text ?? does;
 }
 
-const REASONS: Readonly<Record<OwnReason, (asked: AskedView) => string>> = {
+const REASONS: Readonly<Record<OwnReason, (asked: DecisionPrompt) => string>> = {
   free: ({ kind }) =>
     kind === 'vote' ? '这个任期你还没投过票，而且它的日志不比你的旧。' : '你收不到领导者的消息，而且它的日志不比你的旧。',
   again: () => '这个任期的票已经给了它，再说一次什么也不会改变。',
@@ -170,7 +170,7 @@ function harmless(kind: QuestionKind, does: DecisionName | undefined): string {
   return kind === 'commit' ? '没有破坏什么：只是晚一点提交。' : '没有破坏什么：只是多花一点时间。';
 }
 
-export const chineseTakeover: TakeoverWords = {
+export const chineseTakeover: TakeoverMessages = {
   region: '由你决定的成员',
   title: (member) => `你是 ${member}`,
   handBack: '交还',

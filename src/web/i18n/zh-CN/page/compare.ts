@@ -1,17 +1,17 @@
 /** 并排比较两条分支。 */
 
 import type { englishCompare } from '#web/i18n/en/page/compare.ts';
-import { instantText } from '#web/i18n/measure.ts';
+import { formatTime } from '#web/i18n/measure.ts';
 
 export const chineseCompare: typeof englishCompare = {
   title: '并排比较两条分支',
   compare: '与当前分支比较',
   working: '正在从分叉处重放两条分支…',
   gone: '其中一条分支已不存在。',
-  parted: (at) => `两者从 ${instantText(at)} s 起不同。第一个不同的事件：`,
-  same: (at) => `到 ${instantText(at)} s 为止，两者的每个事件都相同。`,
+  parted: (at) => `两者从 ${formatTime(at)} s 起不同。第一个不同的事件：`,
+  same: (at) => `到 ${formatTime(at)} s 为止，两者的每个事件都相同。`,
   nothing: '无',
-  membersAt: (at) => `${instantText(at)} s 时的成员`,
+  membersAt: (at) => `${formatTime(at)} s 时的成员`,
   alike: (names) => `没有差别：${names.join('、')}。`,
   equal: '所有成员都没有差别。',
   what: '项目',

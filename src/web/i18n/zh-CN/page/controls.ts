@@ -1,9 +1,9 @@
 /** Menus, presets, gestures and the palette in Chinese. */
 
-import type { ControlWords } from '#web/i18n/en/page/controls.ts';
+import type { ControlMessages } from '#web/i18n/en/page/controls.ts';
 import { durationText } from '#web/i18n/measure.ts';
 
-export const chineseControls: ControlWords = {
+export const chineseControls: ControlMessages = {
   actions: '操作',
   menuOf: {
     stage: '集群',

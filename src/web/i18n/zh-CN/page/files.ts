@@ -2,7 +2,7 @@
 
 import type { OtherKind } from '#base/files/kind.ts';
 import type { CodePage, FileProblem } from '#base/files/problem.ts';
-import type { Unopened } from '#protocol/shared-run.ts';
+import type { OpenFileError } from '#protocol/shared-run.ts';
 import type { englishFiles } from '#web/i18n/en/page/files.ts';
 
 const KINDS: Readonly<Record<OtherKind, string>> = {
@@ -44,7 +44,7 @@ function problemText(problem: FileProblem): string {
   }
 }
 
-function reasonText(reason: Unopened): string {
+function reasonText(reason: OpenFileError): string {
   switch (reason.type) {
     case 'unreadable':
       return '浏览器无法读取它。';

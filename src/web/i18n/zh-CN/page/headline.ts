@@ -2,16 +2,16 @@
 
 import { chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import { CHINESE_PROPERTIES } from '#web/i18n/zh-CN/cluster/properties.ts';
-import { instantText } from '#web/i18n/measure.ts';
-import { joinPhrases, say, type Phrase } from '#web/i18n/phrase.ts';
-import type { Situation } from '#web/i18n/situation.ts';
+import { formatTime } from '#web/i18n/measure.ts';
+import { joinPhrases, say, type RichText } from '#web/i18n/phrase.ts';
+import type { ClusterSummary } from '#web/i18n/situation.ts';
 
 /** What is wrong, the worst first, at most two things. */
-function troubles(situation: Situation): readonly Phrase[] {
+function troubles(situation: ClusterSummary): readonly RichText[] {
   const { crashed, dead, frozen } = situation;
   const stale = situation.headline.type === 'leader' ? situation.headline.stale : [];
   const cutOff = situation.cutOff.filter((name) => !stale.includes(name));
-  const all: Phrase[] = [];
+  const all: RichText[] = [];
   if (crashed.length > 0) all.push(say`${chineseList(crashed)} 已崩溃。`);
   if (stale.length > 0) all.push(say`${chineseList(stale)} 仍以为自己是领导者。`);
   if (cutOff.length > 0) all.push(say`${chineseList(cutOff)} 被切断。`);
@@ -21,16 +21,16 @@ function troubles(situation: Situation): readonly Phrase[] {
 }
 
 /** The sentence above the stage. */
-export function chineseHeadline(situation: Situation): Phrase {
+export function chineseHeadline(situation: ClusterSummary): RichText {
   const { broken } = situation;
   if (broken === undefined) return standing(situation);
   const name = CHINESE_PROPERTIES[broken.property].name;
   const more = broken.others === 0 ? '' : `等 ${broken.others + 1} 项`;
-  return joinPhrases([say`${instantText(broken.at)} s 时保证被破坏：“${name}”${more}。`, standing(situation)], '');
+  return joinPhrases([say`${formatTime(broken.at)} s 时保证被破坏：“${name}”${more}。`, standing(situation)], '');
 }
 
 /** Who leads, what is committed, who is not well. */
-function standing(situation: Situation): Phrase {
+function standing(situation: ClusterSummary): RichText {
   const { headline } = situation;
   switch (headline.type) {
     case 'booting':

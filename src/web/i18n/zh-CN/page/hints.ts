@@ -1,10 +1,10 @@
 /** The hints in Chinese. */
 
 import { chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
-import type { HintId, HintWords } from '#web/i18n/hint-id.ts';
+import type { HintId, HintMessages } from '#web/i18n/hint-id.ts';
 
 /** What each hint says, and its button. */
-export const chineseHints: Readonly<Record<HintId, HintWords>> = {
+export const chineseHints: Readonly<Record<HintId, HintMessages>> = {
   'wait-election': { text: () => '每个成员等待领导者的时间是随机的。谁先等不及，谁就请求其他成员投票。', action: undefined },
   put: {
     text: (who) => `${who} 是领导者 leader。写入一个键，跟着它走：先到领导者，再到多数派，最后才返回“OK”。`,

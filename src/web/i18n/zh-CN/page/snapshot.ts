@@ -1,7 +1,7 @@
 /** 真实集群的快照文件，简体中文。 */
 
 import type { SnapshotProblem } from '#protocol/data/snapshot.ts';
-import type { SnapshotWords } from '#web/i18n/en/page/snapshot.ts';
+import type { SnapshotMessages } from '#web/i18n/en/page/snapshot.ts';
 
 const PROBLEMS: Readonly<Record<SnapshotProblem, string>> = {
   'no-snapshot': '这不是 etcd 快照。',
@@ -13,7 +13,7 @@ const PROBLEMS: Readonly<Record<SnapshotProblem, string>> = {
   unreadable: '浏览器无法读取这个文件。',
 };
 
-export const chineseSnapshot: SnapshotWords = {
+export const chineseSnapshot: SnapshotMessages = {
   title: (file) => `快照 ${file}`,
   working: '正在读取…',
   problem: (problem, max) => `${PROBLEMS[problem]}${problem === 'too-large' ? `最多读取 ${max}。` : ''}当前集群没有变化。`,

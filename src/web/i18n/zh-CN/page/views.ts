@@ -1,8 +1,8 @@
 /** The space-time diagram's filters, breakpoints and other words of the views in Chinese. */
 
-import type { ViewWords } from '#web/i18n/en/page/views.ts';
+import type { ViewMessages } from '#web/i18n/en/page/views.ts';
 
-export const chineseViews: ViewWords = {
+export const chineseViews: ViewMessages = {
   messages: '显示的消息',
   groups: {
     all: '所有消息',
