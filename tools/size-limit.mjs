@@ -24,8 +24,8 @@ function withImports(path, found = new Set()) {
   return found;
 }
 const named = (...names) => workers.filter((path) => names.some((name) => path.includes(`${name}-`)));
-const [controller, ...later] = withImports(named('conductor-thread')[0] ?? '');
-const beside = named('conductor-worker', 'node-worker', 'member-thread').flatMap((path) => [...withImports(path)]);
+const [controller, ...later] = withImports(named('simulation-thread')[0] ?? '');
+const beside = named('simulation-worker', 'node-worker', 'member-thread').flatMap((path) => [...withImports(path)]);
 const ofCluster = controller === undefined ? [] : [controller, ...beside];
 const others = workers.filter((path) => !ofCluster.includes(path));
 

@@ -3,11 +3,11 @@ import { benchLoad, type LoadBench } from '#runtime/workers/bench-load.ts';
 import { playContract, type ContractReport } from '#runtime/workers/contract.ts';
 import { inWorkers } from '#runtime/testing/in-workers.ts';
 import { WorkerMemberHost } from '#runtime/workers/members.ts';
-import type { MemberHost } from '#sim/state/node-host.ts';
+import type { MemberHost } from '#sim/state/member-host.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenario } from '#sim/scenario/scenario.ts';
-import type { DriverRequest, DriverResponse } from '#sim/hosts/demands.ts';
+import type { DriverRequest, DriverResponse } from '#sim/hosts/driver-requests.ts';
 import { browserEnvironment } from '#runtime/browser/browser-environment.ts';
 import type { HarnessAnswer, HarnessRequest, ScenarioAnswer } from './requests.ts';
 

@@ -126,7 +126,7 @@ test.describe('accessibility', () => {
     await playground.open();
     const heights = (): Promise<readonly number[]> =>
       page
-        .locator('.stage-tools .button, .panel-buttons .button')
+        .locator('.cluster-view-tools .button, .panel-buttons .button')
         .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().height));
     const inEnglish = await heights();
     expect(inEnglish).not.toEqual([]);

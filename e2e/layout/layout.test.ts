@@ -34,7 +34,7 @@ const MANY = standing(5);
 
 async function open(page: Page, link: string, query = ''): Promise<void> {
   await page.goto(`./${query}#${link}`);
-  await expect(page.locator('.tape-slider[aria-valuetext^="3.000"]')).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('.timeline-slider[aria-valuetext^="3.000"]')).toBeVisible({ timeout: 60_000 });
 }
 
 async function press(page: Page, keys: string): Promise<void> {
@@ -67,7 +67,8 @@ for (const [width, height] of SIZES) {
           await press(page, keys);
           await expectNoFaults(page, `${language}, open: ${keys}`);
           // A phone has its legend in the help.
-          if (width > 1000 && !/[va]/.test(keys)) await expect(page.locator('.stage-top > .legend'), keys).toBeInViewport({ ratio: 1 });
+          if (width > 1000 && !/[va]/.test(keys))
+            await expect(page.locator('.cluster-view-top > .legend'), keys).toBeInViewport({ ratio: 1 });
           await press(page, keys.replaceAll(/[let]/g, ''));
           await closePanels(page);
         }
@@ -162,7 +163,7 @@ for (const [members, link] of Object.entries({ three: FEW, five: MANY })) {
   test(`a room sees the whole ring of ${members}, whatever else is open`, async ({ page }) => {
     await open(page, link);
     await press(page, 'w');
-    await expect(page.locator('.room-leave')).toBeVisible();
+    await expect(page.locator('.presentation-leave')).toBeVisible();
     await walk(page, PROJECTORS, { l: '.log-card', n: '.request-form', e: '.why-answer', t: '.terminal' });
     await press(page, 'p');
     await expect(page.locator('.choosing')).toBeVisible();
@@ -190,7 +191,7 @@ for (const [scenario, part] of Object.entries({ 'two-leaders': '.cut', 'log-trun
     await page.goto(`./?lesson=${scenario}&beat=2`);
     await expect(page.locator('.lesson-next')).toBeEnabled({ timeout: 60_000 });
     await press(page, 'w');
-    await expect(page.locator('.room-leave')).toBeVisible();
+    await expect(page.locator('.presentation-leave')).toBeVisible();
     await page.setViewportSize({ width: 1280, height: 800 });
     await expect(page.locator(part).first()).toBeInViewport({ ratio: 0.9 });
     await walk(page, PROJECTORS, {});

@@ -41,9 +41,9 @@ const CALM = runToFragment(newRunSpec(7, { ...defaultRunOptions(), nodes: 3 }));
  */
 async function openPaused(page: Page): Promise<void> {
   await page.goto(`./#${CALM}`);
-  await page.locator('.pace select').selectOption('10');
+  await page.locator('.speed select').selectOption('10');
   const play = page.locator('.round-strong');
-  const tape = page.locator('.tape-slider');
+  const tape = page.locator('.timeline-slider');
   await expect
     .poll(async () => Number.parseFloat((await tape.getAttribute('aria-valuetext')) ?? ''), { timeout: 30_000 })
     .toBeGreaterThan(2);
@@ -59,20 +59,20 @@ async function openPaused(page: Page): Promise<void> {
 }
 
 async function lookBack(page: Page): Promise<void> {
-  await page.locator('.tape-slider').press('ArrowLeft');
+  await page.locator('.timeline-slider').press('ArrowLeft');
   await expect(page.locator('.past-bar strong')).toBeVisible();
 }
 
 async function expectNothingCovered(page: Page, buttons: readonly string[]): Promise<void> {
   // A panel that opens may still be loaded.
   await expect(async () => {
-    const tape = await boxOf(page.locator('.tape-card'));
+    const tape = await boxOf(page.locator('.timeline-card'));
     for (const name of buttons) {
       const button = await boxOf(page.getByRole('button', { name, exact: true }));
       expect(button.height, name).toBeGreaterThan(0);
       expect(button.y + button.height, `${name} and the tape`).toBeLessThanOrEqual(tape.y + ROUNDING);
     }
-    for (const part of ['.stage-card', '.hint .button']) {
+    for (const part of ['.cluster-view-card', '.hint .button']) {
       const box = await boxOf(page.locator(part));
       expect(box.height, part).toBeGreaterThan(0);
       expect(box.y + box.height, `${part} and the tape`).toBeLessThanOrEqual(tape.y + ROUNDING);
@@ -86,7 +86,7 @@ async function expectNoSideways(page: Page): Promise<void> {
 
 async function expectWayBack(page: Page, present: string): Promise<void> {
   const back = page.getByRole('button', { name: present });
-  const [tape, box] = [await boxOf(page.locator('.tape-card')), await boxOf(back)];
+  const [tape, box] = [await boxOf(page.locator('.timeline-card')), await boxOf(back)];
   expect(box.height).toBeGreaterThanOrEqual(44 - ROUNDING);
   expect(box.width).toBeGreaterThanOrEqual(44);
   expect(box.x + box.width).toBeLessThanOrEqual(tape.x + tape.width);
@@ -104,12 +104,12 @@ for (const { language, locale, colorScheme, buttons, present } of LOOKS) {
 
       test('shows the past without hiding or moving anything, whatever panel is open', async ({ page }) => {
         await openPaused(page);
-        const [stage, tape] = [await boxOf(page.locator('.stage-card')), await boxOf(page.locator('.tape-card'))];
+        const [stage, tape] = [await boxOf(page.locator('.cluster-view-card')), await boxOf(page.locator('.timeline-card'))];
         await expectNothingCovered(page, buttons);
         await lookBack(page);
         await expectNothingCovered(page, buttons);
-        expect(await boxOf(page.locator('.stage-card'))).toEqual(stage);
-        expect(await boxOf(page.locator('.tape-card'))).toEqual(tape);
+        expect(await boxOf(page.locator('.cluster-view-card'))).toEqual(stage);
+        expect(await boxOf(page.locator('.timeline-card'))).toEqual(tape);
         await expectNoSideways(page);
         // One panel at a time, between its buttons and the tape.
         for (const button of buttons) {
@@ -124,7 +124,7 @@ for (const { language, locale, colorScheme, buttons, present } of LOOKS) {
               await page.evaluate(() => {
                 window.scrollTo(0, document.documentElement.scrollHeight);
               });
-              const [tape, box] = [await boxOf(page.locator('.tape-card')), await boxOf(panel)];
+              const [tape, box] = [await boxOf(page.locator('.timeline-card')), await boxOf(panel)];
               return box.y + box.height - tape.y;
             })
             .toBeLessThanOrEqual(ROUNDING);
@@ -145,8 +145,8 @@ for (const { language, locale, colorScheme, buttons, present } of LOOKS) {
       await expectNothingCovered(page, buttons);
       await expect(page.locator('.side > .card')).toHaveCount(2);
       await expect(async () => {
-        const tape = await boxOf(page.locator('.tape-card'));
-        for (const panel of await page.locator('.stage-card, .log-card, .side > .card').all()) {
+        const tape = await boxOf(page.locator('.timeline-card'));
+        for (const panel of await page.locator('.cluster-view-card, .log-card, .side > .card').all()) {
           const box = await boxOf(panel);
           expect(box.y + box.height).toBeLessThanOrEqual(tape.y + ROUNDING);
         }

@@ -26,13 +26,13 @@ test('an election was decided by the death of the leader, and by the timeouts th
   const death = answer.getByRole('listitem').filter({ hasText: 'play kill leader' });
   await expect(death).toContainText('Before it, 0% of the replays end this way; after it, 100%.', { timeout: 120_000 });
   await expect(answer.getByRole('table', { name: 'with everything done later' })).toBeAttached();
-  await expect(page.locator('.tape-decided .decided-untouched')).toBeVisible();
+  await expect(page.locator('.timeline-decided .decided-untouched')).toBeVisible();
   await death.getByRole('button', { name: 'Go to just before' }).click();
   await expect(page.getByText(/^The past: /)).toBeVisible();
   // There it has not happened yet.
   await expect(playground.member(leader)).toHaveAccessibleName(/leader, term 2/);
   await answer.getByRole('button', { name: 'Close the answer' }).click();
-  await expect(page.locator('.tape-decided')).toHaveCount(0);
+  await expect(page.locator('.timeline-decided')).toHaveCount(0);
 });
 
 test('a fallen guarantee is asked about where it is told, on a phone too, and the question can be taken back', async ({
@@ -52,7 +52,7 @@ test('a fallen guarantee is asked about where it is told, on a phone too, and th
   await expect(answer).toBeHidden();
   await ask.click();
   await expect(answer.getByRole('listitem').first()).toContainText('by this command: etcdctl compact 3', { timeout: 120_000 });
-  await expect(page.locator('.tape-decided')).toBeVisible();
+  await expect(page.locator('.timeline-decided')).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
 });
 

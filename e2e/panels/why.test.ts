@@ -170,7 +170,7 @@ test.describe('the life of a request', () => {
     const lit = page.getByRole('table', { name: 'Log' }).locator('.cell-effect');
     await expect(lit).toHaveCount(3);
     await expect(lit.first()).toHaveAccessibleName(/a=1/);
-    await expect(page.getByRole('region', { name: 'Time' }).locator('.tape-effect').first()).toBeAttached();
+    await expect(page.getByRole('region', { name: 'Time' }).locator('.timeline-effect').first()).toBeAttached();
     // The entry of the leader lit up: what made it is a cause, what followers wrote because of it an effect.
     await page.getByRole('table', { name: 'Log' }).getByRole('row', { name: leader }).getByRole('cell', { name: /a=1/ }).click();
     await expect(lit).toHaveCount(2);

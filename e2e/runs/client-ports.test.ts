@@ -9,7 +9,7 @@ import { utf8 } from '#base/bytes.ts';
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
 import { ETCDCTL_RELEASES } from '#node/server/testing/etcd-releases.ts';
 import { GrpcClient } from '#node/server/testing/grpc-client.ts';
-import { textFromTab } from '#sim/outside/wire.ts';
+import { textFromTab } from '#sim/external-clients/wire.ts';
 import { expect, test, type Playground } from '../support/playground.ts';
 import { endServing, servePage } from '../support/commands.ts';
 import { LOADS_PAGE } from '../support/shared-tab.ts';

@@ -119,7 +119,7 @@ test.describe('a browser that keeps nothing', FRESH_BROWSER, () => {
 test.describe('a start', FRESH_BROWSER, () => {
   test('that takes long says so, and can be tried again', async ({ playground, page }) => {
     let hangs = true;
-    await page.route('**/*conductor*.js', async (route) => {
+    await page.route('**/*simulation*.js', async (route) => {
       if (!hangs) await route.continue();
     });
     await page.goto('./');
@@ -131,10 +131,10 @@ test.describe('a start', FRESH_BROWSER, () => {
   });
 
   test('whose worker never begins goes on with another one', async ({ playground, page }) => {
-    await page.route('**/conductor-worker*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }), { times: 1 });
+    await page.route('**/simulation-worker*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }), { times: 1 });
     await page.goto('./');
     await expect(playground.member('etcd-3')).toBeVisible();
-    await expect.poll(() => page.workers().filter((worker) => worker.url().includes('conductor'))).toHaveLength(1);
+    await expect.poll(() => page.workers().filter((worker) => worker.url().includes('simulation'))).toHaveLength(1);
   });
 
   test('in a browser that is too old is a sentence', async ({ page }) => {

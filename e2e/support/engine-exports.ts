@@ -1,5 +1,5 @@
 /** What tests need of the engine in Node. They take it from `engine.ts`. */
-import { seal, unseal } from '#runtime/run/sealed.ts';
+import { seal, unseal } from '#runtime/run/checksummed.ts';
 import { runToFragment } from '#runtime/share/give-run.ts';
 import { simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
@@ -7,7 +7,7 @@ import { advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { decodeRunSpec, encodeRunSpec, newRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 
 /** The hash of a run's trace up to an instant. @param at virtual µs */
 function traceUntil(spec: RunSpec, at: number): string {

@@ -9,14 +9,14 @@ export const findFaults = async (page: Page, fits = true): Promise<readonly stri
 export const placesOf = async (page: Page): Promise<Readonly<Record<string, string>>> =>
   page.evaluate(() =>
     Object.fromEntries(
-      [...document.querySelectorAll('.page button:not(.told *), .page select, .page input, .tape-slider, .member-button .disc')].flatMap(
-        (element, at) => {
-          const { x, y, width, height } = element.getBoundingClientRect();
-          const name = element.getAttribute('aria-label') ?? element.closest('[aria-label]')?.getAttribute('aria-label') ?? '';
-          return width === 0
-            ? []
-            : [[`${element.tagName} ${element.textContent || name || at}`, [x, y, width, height].map(Math.round).join(' ')]];
-        },
-      ),
+      [
+        ...document.querySelectorAll('.page button:not(.told *), .page select, .page input, .timeline-slider, .member-button .disc'),
+      ].flatMap((element, at) => {
+        const { x, y, width, height } = element.getBoundingClientRect();
+        const name = element.getAttribute('aria-label') ?? element.closest('[aria-label]')?.getAttribute('aria-label') ?? '';
+        return width === 0
+          ? []
+          : [[`${element.tagName} ${element.textContent || name || at}`, [x, y, width, height].map(Math.round).join(' ')]];
+      }),
     ),
   );

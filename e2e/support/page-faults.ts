@@ -130,7 +130,7 @@ export function faultsOf({ fits }: Rules, view: Window & typeof globalThis = win
       if (isScrolledAway) return document.documentElement.dataset['mode'] === 'page' ? [] : [`${name} is out of sight`];
       const edges = [document.elementFromPoint(x, box.top), document.elementFromPoint(x, box.bottom)];
       const cover = [...edges, document.elementFromPoint(box.left, y), document.elementFromPoint(box.right, y)].find(
-        (hit) => (hit?.closest('.stage-drawing, .member-card, .context-menu') ?? null) === null,
+        (hit) => (hit?.closest('.cluster-view-drawing, .member-card, .context-menu') ?? null) === null,
       );
       return cover === undefined ? [] : [`${name} is covered by ${cover === null ? 'nothing' : nameOf(cover).slice(0, 60)}`];
     });

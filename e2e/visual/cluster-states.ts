@@ -1,6 +1,6 @@
 /** Cluster states for the visual tests. Each is a seeded run at a fixed instant, so it always looks the same. */
 import { expect, type Page } from '@playwright/test';
-import type { SimCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
 import { defaultRunOptions, newRunSpec } from '../support/engine.ts';
@@ -96,7 +96,7 @@ export async function openState(page: Page, state: State, view: Readonly<Record<
   const spec: RunSpec = { ...newRunSpec(seed, { ...defaultRunOptions(), ...options }), commands };
   await page.goto(`./#${standingLink(spec, Math.round(seconds * SECOND), view)}`);
   // Found by class, because its label depends on the language.
-  await expect(page.locator('.tape-slider')).toHaveAttribute('aria-valuenow', String(Math.round(seconds * 1000)));
+  await expect(page.locator('.timeline-slider')).toHaveAttribute('aria-valuenow', String(Math.round(seconds * 1000)));
 }
 
 const LOG = '.log-card';

@@ -9,14 +9,14 @@ export const SIZE_SLACK = 64;
 
 /** The elements that the product measures, and the dimensions that it uses. */
 const CONTAINERS = [
-  { selector: '.stage-place', dimension: 'width' },
-  { selector: '.stage-place', dimension: 'height' },
+  { selector: '.cluster-view-place', dimension: 'width' },
+  { selector: '.cluster-view-place', dimension: 'height' },
   { selector: '.log-scroller', dimension: 'width' },
-  { selector: 'div:has(> .tape-slider)', dimension: 'width' },
+  { selector: 'div:has(> .timeline-slider)', dimension: 'width' },
   { selector: '.history', dimension: 'width' },
 ] as const;
 
-/** Returns a line such as `.stage-place height: 360` for each container on the page. */
+/** Returns a line such as `.cluster-view-place height: 360` for each container on the page. */
 export async function containerSizes(page: Page): Promise<string> {
   return page.evaluate(
     (containers) =>

@@ -12,14 +12,14 @@ import { adoptPlatform, chooseComparison, currentPlatform, type Comparison } fro
 const BASELINES = fileURLToPath(new URL('baselines', import.meta.url));
 
 const COMPONENTS = {
-  cluster: '.stage-card',
-  'space-time': '.stage-card',
+  cluster: '.cluster-view-card',
+  'space-time': '.cluster-view-card',
   log: '.log-card',
-  timeline: '.tape-card',
-  why: '.rail',
-  member: '.rail',
-  data: '.rail',
-  safety: '.rail',
+  timeline: '.timeline-card',
+  why: '.side-panel',
+  member: '.side-panel',
+  data: '.side-panel',
+  safety: '.side-panel',
   terminal: '.terminal',
   request: '.request-bar',
 } as const;

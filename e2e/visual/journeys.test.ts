@@ -56,7 +56,7 @@ test('draws a write in flight and its uncommitted entry', async ({ playground, p
   await electFirstLeader(playground);
   await stepUntil(playground, 'message', /Committed up to 8/);
   await playground.request('put', 'foo', { value: 'bar', through: 'etcd-1' });
-  await expect(page.locator('.stage-drawing')).toContainText('put foo bar');
+  await expect(page.locator('.cluster-view-drawing')).toContainText('put foo bar');
   await playground.openPanel('Log');
   for (let taken = 0; taken < 4; taken++) await step(playground);
   await expectVisuals('write-in-flight', ['cluster', 'log', 'request']);
@@ -107,7 +107,7 @@ test.describe('in a tall window', () => {
   test('draws the keys, and the output of a read in the terminal', async ({ playground, page, expectVisuals }) => {
     await openState(page, CALM, { panels: 'data.terminal' });
     await playground.type('etcdctl get a c');
-    await expect(page.locator('.stage-drawing')).toContainText('get a');
+    await expect(page.locator('.cluster-view-drawing')).toContainText('get a');
     await step(playground, 'state');
     await expect(playground.output).toContainText(/a\s*v\s*b\s*v/);
     await expectVisuals('data', ['data', 'terminal']);

@@ -35,7 +35,7 @@ export const BROKEN_RULES = [
   'ack-alone',
   'watch-skip-slow',
   // what clients are promised: planted to prove that each promise is looked at
-  // (src/analysis/checker/promises/planted-faults.test.ts)
+  // (src/analysis/checker/guarantees/planted-faults.test.ts)
   'watch-no-filter',
   'watch-reorder',
   'watch-repeat',

@@ -5,7 +5,7 @@ import { compareBytes, fromUtf8, utf8 } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import { crc32c } from '#base/crc32c.ts';
 import { Heap } from '#base/heap.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import { createPrng, restorePrng } from '#base/prng.ts';
 
 describe('base64', () => {

@@ -3,7 +3,7 @@
  * would have done. Plain data.
  */
 
-import type { ManualAction, Guarantee, OwnReason, QuestionKind } from '#base/decision.ts';
+import type { ManualAction, Guarantee, OwnReason, QuestionKind } from '#base/manual-action.ts';
 
 /** The end of a log, or a place in one. */
 export interface LogPlace {

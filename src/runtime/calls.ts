@@ -1,17 +1,17 @@
 /** What the page can ask of the conductor once there is a run, by group. */
 
-import { branchControls } from '#runtime/conductor/branch-controls.ts';
-import { breakpointControls } from '#runtime/conductor/breakpoint-controls.ts';
-import { explainer } from '#runtime/conductor/explainer.ts';
+import { branchControls } from '#runtime/controller/branch-controls.ts';
+import { breakpointControls } from '#runtime/controller/breakpoint-controls.ts';
+import { explainer } from '#runtime/controller/explainer.ts';
 import { lessonControls } from '#runtime/course/controls.ts';
-import { lookups } from '#runtime/conductor/lookups.ts';
-import { externalControls } from '#runtime/conductor/outside-controls.ts';
-import { runControls } from '#runtime/conductor/run-controls.ts';
-import type { Session } from '#runtime/conductor/session.ts';
-import { takeoverControls } from '#runtime/deciding/controls.ts';
-import { terminalControls } from '#runtime/conductor/terminal-controls.ts';
-import { timeControls } from '#runtime/conductor/time-controls.ts';
-import type { SimController } from '#protocol/conductor.ts';
+import { lookups } from '#runtime/controller/lookups.ts';
+import { externalControls } from '#runtime/controller/external-controls.ts';
+import { runControls } from '#runtime/controller/run-controls.ts';
+import type { Session } from '#runtime/controller/session.ts';
+import { takeoverControls } from '#runtime/takeover/controls.ts';
+import { terminalControls } from '#runtime/controller/terminal-controls.ts';
+import { timeControls } from '#runtime/controller/time-controls.ts';
+import type { SimController } from '#protocol/controller.ts';
 
 export type Calls = Omit<SimController, 'boot'>;
 

@@ -11,7 +11,7 @@ import { encodeValues, parseEndpoint, type Endpoint } from '#terminal/etcdctl-v2
 import { enterPhase, exit, type IoResult, type IoRequest, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
 import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 
 /** The first word behind `etcd`, which nobody types. */
 export const JOIN = '(join)';

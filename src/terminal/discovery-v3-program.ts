@@ -16,7 +16,7 @@ import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { goDuration } from '#base/text/go-duration.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 
 const STREAM = 1;
 const RETRY_TIMER = 1;

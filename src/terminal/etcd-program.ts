@@ -3,7 +3,7 @@
 import type { Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { JOIN, REQUEST_MICROS, URL_PHASES } from '#terminal/discovery-program.ts';
 import { bytesOfText } from '#base/bytes.ts';
-import { releaseOf } from '#base/profile.ts';
+import { releaseOf } from '#base/etcd-version.ts';
 import { TOKEN_PHASES } from '#terminal/discovery-v3-program.ts';
 import { launch, readsInput, resume } from '#terminal/etcdctl/runner.ts';
 

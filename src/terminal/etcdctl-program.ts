@@ -1,7 +1,7 @@
 /** etcdctl as a program of the world: arguments and environment in, a running command out. */
 
 import { bytesOfText } from '#base/bytes.ts';
-import { DEFAULT_PROFILE, isFrom, profileOf, releaseOf, type EtcdVersion } from '#base/profile.ts';
+import { DEFAULT_PROFILE, isFrom, profileOf, releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { endpointCommand } from '#terminal/etcdctl/commands/endpoint.ts';
 import { alarmCommand, defragCommand } from '#terminal/etcdctl/commands/maintenance.ts';

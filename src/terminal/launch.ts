@@ -1,7 +1,7 @@
 /**
  * A member's process as a recorded command: etcd's command line after it was read. Flags that are left out have the
  * run's value where the run has one (heartbeat, snapshot count, …: `play new` sets them for everybody), otherwise
- * etcd's default. Whoever reads a command line makes one of these; what it does is in src/sim/world/launch.ts. Times
+ * etcd's default. Whoever reads a command line makes one of these; what it does is in src/sim/simulator/launch.ts. Times
  * are virtual microseconds.
  */
 

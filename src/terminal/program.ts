@@ -6,7 +6,7 @@
 
 import type { Bytes } from '#base/bytes.ts';
 import type { SimTime } from '#base/brand.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { FileAnswer, FileRequest } from '#terminal/file-request.ts';
 import type { ConnectionFailure, TlsClient } from '#base/tls/handshake.ts';
 

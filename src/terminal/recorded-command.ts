@@ -10,7 +10,7 @@ import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 import { flagBoolean, flagNumber, flagText, type FlagKind, type PlayWords } from '#terminal/play/play-flags.ts';
 import { readRecordedLaunch, recordedLaunchWords } from '#terminal/recorded-launch.ts';
-import type { PlayCommand, SimCommand } from '#terminal/world-command.ts';
+import type { PlayCommand, SimCommand } from '#terminal/sim-command.ts';
 
 type Recorded = Extract<SimCommand, { readonly type: 'start' | 'stdin' | 'signal' | 'file' | 'launch' }>;
 type Result = { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem;

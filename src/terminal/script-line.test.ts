@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { parsePlay } from '#terminal/play/play-command.ts';
 import { parseScenarioLine } from '#terminal/scenario-line.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
-import { anySimCommand } from '#terminal/testing/any-world-command.ts';
-import { scriptLine } from '#terminal/world-command-line.ts';
+import { anySimCommand } from '#terminal/testing/any-sim-command.ts';
+import { scriptLine } from '#terminal/sim-command-line.ts';
 
 it('every command has a line of a script that is read back as the same command, field for field', () => {
   fc.assert(

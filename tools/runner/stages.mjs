@@ -28,7 +28,7 @@ const LOW = 2;
 const LOWEST = 10;
 
 /** The browser tests that `npm test` runs without `--all`. */
-export const MAIN_BROWSER_TESTS = ['e2e/visual/', 'e2e/stage/journeys.test.ts'];
+export const MAIN_BROWSER_TESTS = ['e2e/visual/', 'e2e/cluster-view/journeys.test.ts'];
 
 const reportFile = (name) => join(ROOT, 'reports', `${name.replaceAll(' ', '-')}.json`);
 

@@ -9,7 +9,7 @@ import { runChaos, type ChaosPlan, type ChaosResult } from '#analysis/chaos/run.
 import { DEFAULT_MIX, FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
 import { trafficOf, type TrafficPlan } from '#analysis/chaos/traffic-plan.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
-import type { SyncNodeHost } from '#sim/state/node-host.ts';
+import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 
 export interface BreakRecipe {

@@ -7,13 +7,13 @@ import { RunChecks } from '#analysis/chaos/run-checks.ts';
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
-import type { SyncNodeHost } from '#sim/state/node-host.ts';
+import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import type { OutputSink } from '#sim/scenario/scenario.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
 import type { ScenarioFailure } from '#sim/scenario/scenario.ts';
-import type { StepBatch, Simulator } from '#sim/world/world.ts';
+import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
 /** What is asked only of a cluster that was mended at the end. */
 export const FINAL_PROPERTIES: ReadonlySet<Property> = new Set(['durability', 'equal-stores', 'hash-kv', 'liveness']);

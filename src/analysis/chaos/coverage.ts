@@ -7,7 +7,7 @@
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
 import { Reader } from '#base/codec.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { decodePlain } from '#base/plain.ts';
+import { decodePlain } from '#base/serializable.ts';
 import { RAFT_EVENTS } from '#etcd/raft/event.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';

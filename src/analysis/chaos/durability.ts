@@ -5,11 +5,11 @@
 
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import { equalBytes, fromUtf8, utf8 } from '#base/bytes.ts';
-import { encodePlain, type Serializable } from '#base/plain.ts';
+import { encodePlain, type Serializable } from '#base/serializable.ts';
 import { presentMembers } from '#analysis/chaos/recovery.ts';
 import type { HashAnswer } from '#etcd/server/contract/inspection.ts';
-import type { SyncNodeHost } from '#sim/state/node-host.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { SyncNodeHost } from '#sim/state/member-host.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** A put that a client was told to be done. Keys are written once. */
 export interface Acknowledged {

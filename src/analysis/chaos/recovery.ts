@@ -1,10 +1,10 @@
 /** The end of a run under faults: what mends everything, and whether the cluster has come back. */
 
-import type { SimMember } from '#sim/state/slot.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** A healed cluster must have a leader and equal stores within this virtual time, µs. */
 export const RECOVERY_MICROS = 60_000_000;

@@ -7,20 +7,20 @@ import { FORCED_FAILURE } from '#etcd/server/member/halt.ts';
 import type { ChangesAnswer } from '#etcd/server/contract/inspection.ts';
 import { describeEntry } from '#etcd/server/member/entry-label.ts';
 import { equalBytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
-import { checkHistory } from '#analysis/checker/promises/all.ts';
+import { checkHistory } from '#analysis/checker/guarantees/all.ts';
 import type { History } from '#analysis/checker/history/operations.ts';
 import { LivenessMonitor } from '#analysis/checker/raft/liveness.ts';
 import { ReplayRecorder } from '#analysis/checker/history/replay-recorder.ts';
-import type { ChangeLog } from '#analysis/checker/history/replay.ts';
+import type { ChangeLog } from '#analysis/checker/history/change-log.ts';
 import { LiveChecks } from '#analysis/checker/live/all.ts';
 import { SafetyChecker, type LogCellProbe } from '#analysis/checker/raft/safety.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-import { isBegun, type SimMember } from '#sim/state/slot.ts';
-import type { SyncNodeHost } from '#sim/state/node-host.ts';
-import type { StepBatch, Simulator } from '#sim/world/world.ts';
-import type { SimListener } from '#sim/state/world-core.ts';
+import { isBegun, type SimMember } from '#sim/state/sim-member.ts';
+import type { SyncNodeHost } from '#sim/state/member-host.ts';
+import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
+import type { SimListener } from '#sim/state/sim-state.ts';
 
 /** Entries whose digest is remembered; a later one takes the place of an earlier one. */
 const DIGESTS_MAX = 1024;

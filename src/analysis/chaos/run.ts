@@ -17,14 +17,14 @@ import type { Violation } from '#analysis/checker/report/violation.ts';
 import { simTime, type NodeId, type SimTime } from '#base/brand.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { createPrng } from '#base/prng.ts';
-import { extended } from '#base/plain.ts';
-import type { SyncNodeHost } from '#sim/state/node-host.ts';
+import { extended } from '#base/serializable.ts';
+import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import { runNextStep } from '#sim/hosts/player.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { memberConfigs, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 
 export interface ChaosPlan {
   readonly seed: number;

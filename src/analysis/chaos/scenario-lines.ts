@@ -2,7 +2,7 @@
  * A recorded run as the lines of a scenario file, which does the same and can be read, played, shortened and changed.
  */
 
-import { simCommandLine } from '#terminal/world-command-line.ts';
+import { simCommandLine } from '#terminal/sim-command-line.ts';
 import { timeText } from '#terminal/text/time-text.ts';
 import { newLine } from '#sim/run/new-line.ts';
 import type { RunOptions } from '#sim/run/options.ts';

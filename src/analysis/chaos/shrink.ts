@@ -9,7 +9,7 @@ import { firstLine, scenarioLines, scenarioText, type TimedLine } from '#analysi
 import type { Property, Violation } from '#analysis/checker/report/violation.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
-import type { SyncNodeHost } from '#sim/state/node-host.ts';
+import type { SyncNodeHost } from '#sim/state/member-host.ts';
 
 /** Times that a scenario is played at most. */
 const PLAYS_MAX = 250;

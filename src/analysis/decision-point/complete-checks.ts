@@ -10,7 +10,7 @@ import { beginCourse, type PlayedRun } from '#analysis/decision-point/replay.ts'
 import { assertDefined } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 function createChecks(): CompleteChecks {
   let checks: RunChecks | undefined;

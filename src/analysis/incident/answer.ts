@@ -3,7 +3,7 @@
 import type { Incident } from '#analysis/incident/incident.ts';
 import { quoteLines, type Quotes } from '#analysis/incident/log/quote-lines.ts';
 import type { GivenLog, LogProblem, ReadingProgress } from '#analysis/incident/log/read-logs.ts';
-import { analyzeIncident } from '#analysis/incident/tell.ts';
+import { analyzeIncident } from '#analysis/incident/analyze.ts';
 
 export type IncidentAnswer =
   | {

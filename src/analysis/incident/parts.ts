@@ -1,7 +1,7 @@
 /** A long incident in parts: a day of faults has more events than a page can draw or a person can read at once. */
 
 import type { Incident, IncidentEvent } from '#analysis/incident/incident.ts';
-import { isDown } from '#analysis/incident/lives.ts';
+import { isDown } from '#analysis/incident/process-events.ts';
 
 const PART_EVENTS = 200;
 

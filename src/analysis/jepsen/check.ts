@@ -1,6 +1,6 @@
 /** Whether there is an order of a history's operations that explains all answers. */
 
-import { searchOrder, type Interval } from '#analysis/checker/promises/search.ts';
+import { searchOrder, type Interval } from '#analysis/checker/guarantees/search.ts';
 import { historyModel, initialValues, type Counting, type ModelName } from '#analysis/jepsen/model.ts';
 import type { ClientOperation, HistoryResult } from '#analysis/jepsen/operation.ts';
 import { ANYTHING, type Value } from '#analysis/jepsen/value.ts';

@@ -1,6 +1,6 @@
 /** Histories in Clojure's notation: one vector or list of maps, or a map a line; and Jepsen's log lines. */
 
-import { isRecord } from '#base/plain.ts';
+import { isRecord } from '#base/serializable.ts';
 // Its index is CommonJS, and would bring the writer into the worker too.
 import { parseEDNString } from 'edn-data/dist/parse.js';
 

@@ -1,8 +1,8 @@
 /** What a history is held against: what is there at the beginning, and what each operation may answer and change. */
 
-import type { Model } from '#analysis/checker/promises/search.ts';
+import type { Model } from '#analysis/checker/guarantees/search.ts';
 import type { ClientOperation, Step } from '#analysis/jepsen/operation.ts';
-import { HISTORY_MODELS, type HistoryModel } from '#protocol/why/client-history.ts';
+import { HISTORY_MODELS, type HistoryModel } from '#protocol/explain/client-history.ts';
 import { ANYTHING, appended, type Value } from '#analysis/jepsen/value.ts';
 
 export const MODELS = HISTORY_MODELS;

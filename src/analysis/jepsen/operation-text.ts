@@ -2,7 +2,7 @@
 
 import type { ClientOperation, Step } from '#analysis/jepsen/operation.ts';
 import { valueText } from '#analysis/jepsen/value.ts';
-import type { HistoryPlace } from '#protocol/why/client-history.ts';
+import type { HistoryPlace } from '#protocol/explain/client-history.ts';
 
 function stepText(step: Step): string {
   const on = step.key === '' ? '' : ` ${step.key}`;

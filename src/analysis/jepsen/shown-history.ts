@@ -5,7 +5,7 @@ import type { Judged } from '#analysis/jepsen/judge.ts';
 import type { ClientOperation } from '#analysis/jepsen/operation.ts';
 import { placeOf, stepsText } from '#analysis/jepsen/operation-text.ts';
 import { valueText } from '#analysis/jepsen/value.ts';
-import type { HistoryAnswer } from '#protocol/why/client-history.ts';
+import type { HistoryAnswer } from '#protocol/explain/client-history.ts';
 
 /** Operations that are drawn of a history that is in order. */
 const SHOWN_MAX = 200;

@@ -1,6 +1,6 @@
 /** Answers as text, for terminals and commands. */
 
-import { lastTermOf, type StateSketch, type DrawnMember } from '#analysis/reachability/drawing.ts';
+import { lastTermOf, type StateSketch, type DrawnMember } from '#analysis/reachability/state-sketch.ts';
 import type { Breach, Place } from '#analysis/reachability/rules.ts';
 
 /** A member's line, as it is read. */

@@ -1,7 +1,7 @@
 /** States that people ask about, to begin with. */
 
-import type { StateSketch } from '#analysis/reachability/drawing.ts';
-import { readDrawing } from '#analysis/reachability/read-drawing.ts';
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
+import { readDrawing } from '#analysis/reachability/read-sketch.ts';
 
 /** The figures are those of the Raft paper. */
 export const EXAMPLES = {

@@ -4,7 +4,7 @@
  */
 
 import { assertDefined } from '#base/assert.ts';
-import type { StateSketch } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 
 type Log = readonly number[];
 

@@ -8,8 +8,8 @@ import { logIndex } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
 import { createPrng, type Prng } from '#base/prng.ts';
 import { memberLine } from '#analysis/reachability/answer-text.ts';
-import { unknownMember, type StateSketch, type DrawnMember } from '#analysis/reachability/drawing.ts';
-import { checkReachability } from '#analysis/reachability/judge.ts';
+import { unknownMember, type StateSketch, type DrawnMember } from '#analysis/reachability/state-sketch.ts';
+import { checkReachability } from '#analysis/reachability/check.ts';
 import { Network } from '#etcd/raft/testing/network.ts';
 
 const SEEDS = 40;

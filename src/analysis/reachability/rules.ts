@@ -1,6 +1,6 @@
 /** The rules of Raft that a state can break by itself, without a look at how it came about (paper §5, figure 3). */
 
-import { HOLE, type StateSketch } from '#analysis/reachability/drawing.ts';
+import { HOLE, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 
 /** Names of rules, as they are printed. The last two are found by the search. */
 export const RULES = [

@@ -4,7 +4,7 @@
  */
 
 import { assertDefined } from '#base/assert.ts';
-import type { StateSketch } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { bit, type Prefixes } from '#analysis/reachability/prefixes.ts';
 import type { Election } from '#analysis/reachability/search.ts';
 

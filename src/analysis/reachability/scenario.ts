@@ -3,7 +3,7 @@
  * was drawn.
  */
 
-import type { StateSketch } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { comeAlone, type LedRun, type Reach } from '#analysis/reachability/run.ts';
 
 /** A fresh cluster has written entries of its own, up to its term 2, when the drawn ones begin. */

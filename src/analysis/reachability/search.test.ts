@@ -1,7 +1,7 @@
 /** The search says what brute force says, for every small drawing. */
 import { describe, expect, it } from 'vitest';
 
-import type { StateSketch } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { prefixesOf } from '#analysis/reachability/prefixes.ts';
 import { breachOfRules } from '#analysis/reachability/rules.ts';
 import { findWay } from '#analysis/reachability/search.ts';

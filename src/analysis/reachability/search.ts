@@ -11,7 +11,7 @@
  */
 
 import { assertDefined } from '#base/assert.ts';
-import { lastTermOf, type StateSketch } from '#analysis/reachability/drawing.ts';
+import { lastTermOf, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { bit, type Prefixes } from '#analysis/reachability/prefixes.ts';
 
 /** A term that somebody led. Logs are numbers of {@link Prefixes}, members are places in the drawing. */

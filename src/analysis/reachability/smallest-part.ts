@@ -1,6 +1,6 @@
 /** What can be left out of an impossible state so that it stays impossible. */
 
-import { isDescribed, unknownMember, type DrawnMember, type StateSketch } from '#analysis/reachability/drawing.ts';
+import { isDescribed, unknownMember, type DrawnMember, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 import type { Rule } from '#analysis/reachability/rules.ts';
 
 /**

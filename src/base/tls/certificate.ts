@@ -8,7 +8,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import { toHex, utf8, type Bytes } from '#base/bytes.ts';
-import { decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/plain.ts';
+import { decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/serializable.ts';
 
 /** Who a certificate is about, or who signed it. */
 export type Name = {

@@ -7,11 +7,11 @@
 import { assert } from '#base/assert.ts';
 import { NO_NODE, term as termOf, type NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { ManualAction } from '#base/decision.ts';
+import type { ManualAction } from '#base/manual-action.ts';
 import { confChangeEntryType, encodeConfChange, type ConfChange } from '#etcd/raft/membership/conf-change-entry.ts';
 import { isTracked, type Configuration } from '#etcd/raft/membership/configuration.ts';
 import type { RaftState, RaftSettings } from '#etcd/raft/core.ts';
-import { decide } from '#etcd/raft/decide/decide.ts';
+import { decide } from '#etcd/raft/takeover/decide.ts';
 import type { Proposal } from '#etcd/raft/log/entry.ts';
 import { raftErrorText, type StepResult } from '#etcd/raft/error.ts';
 import { isLocalMessage, isResponseMessage, isStorageThread, type Message, type MsgProp } from '#etcd/raft/message.ts';

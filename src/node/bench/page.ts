@@ -74,7 +74,7 @@ function frameRows(what: string, found: readonly FrameTimes[]): readonly Row[] {
 
 /** Notes when a key goes down on the tape and when the tape shows another instant. */
 const WATCH = `(() => {
-  const slider = document.querySelector('.tape-slider');
+  const slider = document.querySelector('.timeline-slider');
   window.scrubs = [];
   let since = 0;
   slider.addEventListener('keydown', () => { since = performance.now(); }, true);

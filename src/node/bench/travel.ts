@@ -4,11 +4,11 @@
  */
 
 import { rowOf, type Row } from '#node/bench/measure/bench-row.ts';
-import { ChunkPool } from '#runtime/past/chunk-pool.ts';
-import { PAST_INTERVAL_MICROS, CheckpointCache } from '#runtime/past/past.ts';
+import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
+import { PAST_INTERVAL_MICROS, CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
-import { WarmUp } from '#runtime/past/replay/warm-up.ts';
-import { proveGap, replayTo, type Replay } from '#runtime/past/replay/replica.ts';
+import { WarmUp } from '#runtime/time-travel/replay/warm-up.ts';
+import { proveGap, replayTo, type Replay } from '#runtime/time-travel/replay/replica.ts';
 import { createPrng } from '#base/prng.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';

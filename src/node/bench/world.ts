@@ -8,7 +8,7 @@ import { leaderName } from '#sim/conditions/answers.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 
 const REPETITIONS = 5;
 const IDLE_SECONDS = 200;

@@ -16,7 +16,7 @@ import { eventLine } from '#analysis/incident/event-line.ts';
 import type { Incident } from '#analysis/incident/incident.ts';
 import type { GivenLog, LogProblem } from '#analysis/incident/log/read-logs.ts';
 import { partBegins, playedPart } from '#analysis/incident/parts.ts';
-import { analyzeIncident } from '#analysis/incident/tell.ts';
+import { analyzeIncident } from '#analysis/incident/analyze.ts';
 import { timeText } from '#analysis/incident/log/time.ts';
 import { chineseIncident } from '#analysis/incident/messages/zh.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';

@@ -7,8 +7,8 @@
 
 import { readFileSync } from 'node:fs';
 
-import { ENTRIES_MAX, MEMBERS_MAX, TERM_MAX } from '#analysis/reachability/drawing.ts';
-import { STEPS_MAX } from '#analysis/reachability/judge.ts';
+import { ENTRIES_MAX, MEMBERS_MAX, TERM_MAX } from '#analysis/reachability/state-sketch.ts';
+import { STEPS_MAX } from '#analysis/reachability/check.ts';
 import { RULES } from '#analysis/reachability/rules.ts';
 import { POSSIBLE_EXITS, possibleState } from '#analysis/reachability/play-command/possible.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import type { BrokenRule } from '#base/broken-rule.ts';
-import { adviceOn } from '#runtime/lessons/advice.ts';
+import { adviceOn } from '#runtime/lessons/lint.ts';
 import { checkRules, playLessonSync, rightOf } from '#runtime/lessons/check-lesson.ts';
 import type { LessonProblem } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';

@@ -2,8 +2,8 @@
 
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 
-import type { RunOptionsInput } from '#terminal/world-command.ts';
-import { PROFILE_CHOICE, profileOf } from '#base/profile.ts';
+import type { RunOptionsInput } from '#terminal/sim-command.ts';
+import { PROFILE_CHOICE, profileOf } from '#base/etcd-version.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 
 export interface HeadlessArguments {

@@ -6,8 +6,8 @@
 import { Code } from '#etcd/api/errors.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { ExternalConnection, ExternalListener } from '#sim/outside/clients.ts';
-import type { ExternalInput } from '#sim/outside/input.ts';
+import type { ExternalConnection, ExternalListener } from '#sim/external-clients/clients.ts';
+import type { ExternalInput } from '#sim/external-clients/input.ts';
 
 /** The simulated cluster behind the ports: in this process, or in a tab. */
 export interface Backend {

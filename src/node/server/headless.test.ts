@@ -9,7 +9,7 @@ import { testCluster, type TestCluster } from '#node/server/testing/test-cluster
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { runScript } from '#sim/world/script.ts';
+import { runScript } from '#sim/simulator/script.ts';
 
 const put = (key: string, value: string | Uint8Array): PutRequest => ({
   ...PutRequest.decode(EMPTY_BYTES),

@@ -6,20 +6,20 @@
 import { once } from 'node:events';
 
 import { SeenViolations } from '#analysis/checker/live/seen-violations.ts';
-import type { RunOptionsInput, SimCommand } from '#terminal/world-command.ts';
-import { passTo, playNext, type Steps } from '#sim/hosts/demands.ts';
+import type { RunOptionsInput, SimCommand } from '#terminal/sim-command.ts';
+import { passTo, playNext, type Steps } from '#sim/hosts/driver-requests.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { membersToTrim } from '#sim/hosts/log-limit.ts';
 import { leaderName } from '#sim/conditions/answers.ts';
-import { ExternalClients } from '#sim/outside/clients.ts';
-import { addressesOf, placesOf } from '#sim/outside/places.ts';
+import { ExternalClients } from '#sim/external-clients/clients.ts';
+import { addressesOf, placesOf } from '#sim/external-clients/places.ts';
 import { simTime } from '#base/brand.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { possibleState } from '#analysis/reachability/play-command/possible.ts';
 import type { ScenarioProgress } from '#sim/scenario/progress.ts';
 import { playScenario, type ScenarioFailure } from '#sim/scenario/scenario.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import type { Backend } from '#node/server/connection.ts';
 import { withHostAddresses } from '#node/server/ports/host-addresses.ts';

@@ -1,10 +1,10 @@
 /** Runs a world at the speed of the wall clock, and submits the input of outside clients between instants. */
 
-import type { Steps } from '#sim/hosts/demands.ts';
+import type { Steps } from '#sim/hosts/driver-requests.ts';
 import { supplyFor, type ScenarioWatcher } from '#sim/scenario/driver.ts';
-import type { SyncNodeHost } from '#sim/state/node-host.ts';
+import type { SyncNodeHost } from '#sim/state/member-host.ts';
 import { simTime, type SimTime } from '#base/brand.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Node's timers are no finer: what is due within it is played at once. */
 const EARLY_MICROS = 1000;

@@ -2,7 +2,7 @@
 
 import { cleanPaste } from '#terminal/text/paste.ts';
 import type { Example, Part } from '#node/tutorials/examples.ts';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 /** What an example printed, and what of that was expected and is not there. */
 export interface Tried {

@@ -3,7 +3,7 @@
  * all keys that begin with a prefix, goes that way. And what the gateway says of it, as etcdctl would print it.
  */
 
-import { isRecord } from '#base/plain.ts';
+import { isRecord } from '#base/serializable.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';

@@ -6,7 +6,7 @@ import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { nonEmpty } from '#base/testing/non-empty.ts';
 import { hostPortsFrom } from '#base/text/host-ports.ts';
-import { readFromTab } from '#sim/outside/wire.ts';
+import { readFromTab } from '#sim/external-clients/wire.ts';
 import { SCENARIO_IDS } from '#protocol/scenario.ts';
 
 const SECOND = 1_000_000;

@@ -1,8 +1,8 @@
 /** A lesson over the run. What it takes is loaded with the first one. */
 
-import type { Session } from '#runtime/conductor/session.ts';
+import type { Session } from '#runtime/controller/session.ts';
 import type { LessonGuide } from '#runtime/course/lesson-guide.ts';
-import type { LessonControls } from '#protocol/conductor.ts';
+import type { LessonControls } from '#protocol/controller.ts';
 
 export function lessonControls(session: Session): LessonControls {
   let guide: LessonGuide | undefined;

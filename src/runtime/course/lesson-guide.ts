@@ -4,9 +4,9 @@
  * still holds, else the lesson goes on in a cluster of its own.
  */
 
-import { simCommandLine } from '#terminal/world-command-line.ts';
-import type { Guide, Session } from '#runtime/conductor/session.ts';
-import { Takeover } from '#runtime/deciding/takeover.ts';
+import { simCommandLine } from '#terminal/sim-command-line.ts';
+import type { Guide, Session } from '#runtime/controller/session.ts';
+import { Takeover } from '#runtime/takeover/takeover.ts';
 import { keysOf, lostKeys, type Keys } from '#runtime/course/kept-data.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { planLesson } from '#runtime/course/plan-lesson.ts';

@@ -1,6 +1,6 @@
 /** A lesson's text → a guide that can lead through it, or what is wrong with it. The present run does not notice. */
 
-import type { Session } from '#runtime/conductor/session.ts';
+import type { Session } from '#runtime/controller/session.ts';
 import { LessonGuide } from '#runtime/course/lesson-guide.ts';
 import { planLesson } from '#runtime/course/plan-lesson.ts';
 import { isQuiz, type LessonProblem } from '#runtime/lessons/lesson.ts';
@@ -20,7 +20,7 @@ export async function openLesson(
   return played.problem ?? { type: 'ok', guide: new LessonGuide(session, name, read.lesson, played) };
 }
 
-/** See `lessonSheet` in protocol/conductor.ts. */
+/** See `lessonSheet` in protocol/controller.ts. */
 export async function sheetFor({ environment }: Session, name: string, text: string): Promise<LessonSheet | undefined> {
   const read = readLesson(text);
   if (read.type === 'error') return undefined;
@@ -28,7 +28,7 @@ export async function sheetFor({ environment }: Session, name: string, text: str
   return played.problem === undefined ? sheetOf(name, read.lesson, played) : undefined;
 }
 
-/** See `lessonHeads` in protocol/conductor.ts. */
+/** See `lessonHeads` in protocol/controller.ts. */
 export const headsOf = (files: readonly (readonly [name: string, text: string])[]): readonly LessonSummary[] =>
   files.flatMap(([name, text]) => {
     const read = readLesson(text);

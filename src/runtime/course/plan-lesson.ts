@@ -1,6 +1,6 @@
 /** Plays a lesson beside the present run, in this thread and in turns, so that the page goes on meanwhile. */
 
-import type { ReplayEnvironment } from '#runtime/past/replay/replica.ts';
+import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
 import { playLesson } from '#runtime/lessons/play-lesson.ts';
 import type { Done, PlayedLesson } from '#runtime/lessons/played-lesson.ts';

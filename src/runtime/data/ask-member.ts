@@ -2,8 +2,8 @@
 
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
-import type { Serializable } from '#base/plain.ts';
-import type { SimMember } from '#sim/state/slot.ts';
+import type { Serializable } from '#base/serializable.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 import type { Answered } from '#protocol/data/data.ts';
 
 export type Asked = { readonly slot: SimMember; readonly answer: Serializable } | { readonly error: string };

@@ -1,9 +1,9 @@
 /** The data views' questions, asked of a cluster that lives in a test's tab. */
 import { describe, expect, it } from 'vitest';
-import { createController } from '#runtime/conductor.ts';
+import { createController } from '#runtime/controller.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
-import type { TerminalEvent } from '#protocol/conductor.ts';
+import type { TerminalEvent } from '#protocol/controller.ts';
 import { prefixEnd, type AnswerTo, type DataQuery } from '#protocol/data/data.ts';
 import type { Frame } from '#protocol/frame.ts';
 

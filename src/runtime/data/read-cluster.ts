@@ -7,7 +7,7 @@ import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { DiskAnswer, MembersAnswer } from '#etcd/server/contract/inspection.ts';
 import { nodeId, type NodeId } from '#base/brand.ts';
-import { worldTime, type SimMember } from '#sim/state/slot.ts';
+import { worldTime, type SimMember } from '#sim/state/sim-member.ts';
 import type { ClusterAnswer, ClusterQuery, ClusterRow } from '#protocol/data/data.ts';
 
 type ConfiguredMember = MembersAnswer['members'][number];

@@ -5,7 +5,7 @@ import { idToHex } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { LeasesAnswer as MemberAnswer } from '#etcd/server/contract/inspection.ts';
 import { nodeId } from '#base/brand.ts';
-import { worldTime } from '#sim/state/slot.ts';
+import { worldTime } from '#sim/state/sim-member.ts';
 import { LEASE_KEYS_MAX, type LeasesAnswer, type LeasesQuery } from '#protocol/data/data.ts';
 
 const LEASES_MAX = 1000;

@@ -6,7 +6,7 @@
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import { EMPTY_DETAIL } from '#runtime/frame/member-detail.ts';
 import type { LogAnswer } from '#etcd/server/contract/inspection.ts';
-import type { LogQuery, LogWindow } from '#protocol/conductor.ts';
+import type { LogQuery, LogWindow } from '#protocol/controller.ts';
 import type { LogCell } from '#protocol/frame.ts';
 
 /** Indexes in one answer. */

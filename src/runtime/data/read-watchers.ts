@@ -4,7 +4,7 @@ import { answered } from '#runtime/data/ask-member.ts';
 import { terminalOf } from '#runtime/frame/actor-names.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { WatchersAnswer as MemberAnswer } from '#etcd/server/contract/inspection.ts';
-import { actorName } from '#sim/state/world-core.ts';
+import { actorName } from '#sim/state/sim-state.ts';
 import type { WatcherView, WatchersAnswer } from '#protocol/data/data.ts';
 
 /** Watchers in one answer at most. */

@@ -11,7 +11,7 @@ import type { RaftEvent } from '#etcd/raft/event.ts';
 import { FIRST_CLIENT } from '#sim/state/links.ts';
 import type { TraceEvent } from '#etcd/trace/event.ts';
 import type { ProcessStatus, MemberRole, MessageView } from '#protocol/frame.ts';
-import type { AppliedRecord, FlightRecord, SpaceTimeData, HistoryQuery, LifeRecord, RoleRecord, SaveRecord } from '#protocol/history.ts';
+import type { AppliedRecord, FlightRecord, SpaceTimeData, HistoryQuery, LifeRecord, RoleRecord, SaveRecord } from '#protocol/space-time.ts';
 
 /** Flights kept, of heartbeats and of everything else. */
 const HEARTBEATS_MAX = 2_000;

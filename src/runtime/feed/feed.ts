@@ -8,12 +8,12 @@ import { eventActor, eventIdFromNumber, simTime, type EventId } from '#base/bran
 import type { Bytes } from '#base/bytes.ts';
 import { Reader } from '#base/codec.ts';
 import { activityOf, Labels } from '#runtime/frame/labels.ts';
-import type { SimCommand } from '#terminal/world-command.ts';
-import { externalRequestLabel } from '#sim/outside/labels.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
+import { externalRequestLabel } from '#sim/external-clients/labels.ts';
 import { memberOfEvent, type ActorNames } from '#runtime/frame/actor-names.ts';
-import { eventFact, type EventMemory } from '#runtime/feed/world-facts.ts';
+import { eventFact, type EventMemory } from '#runtime/feed/sim-facts.ts';
 import { newRaftMemory, raftFact, type RaftMemory } from '#runtime/feed/raft-facts.ts';
-import { decodePlain } from '#base/plain.ts';
+import { decodePlain } from '#base/serializable.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import { TRACE_SCHEMA, decodeTraceEvent, forEachRecord, type TraceEvent } from '#etcd/trace/event.ts';

@@ -5,7 +5,7 @@ import { requestText } from '#analysis/checker/history/text.ts';
 import { rememberIn } from '#analysis/checker/report/remember.ts';
 import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
 import { showLine } from '#protocol/data/byte-text.ts';
-import { OPERATIONS_MAX, type ClientOperation, type Operations, type OperationsQuery } from '#protocol/why/operations.ts';
+import { OPERATIONS_MAX, type ClientOperation, type Operations, type OperationsQuery } from '#protocol/explain/operations.ts';
 
 /** Longer texts are cut. */
 const TEXT_MAX = 80;

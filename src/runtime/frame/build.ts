@@ -14,8 +14,8 @@ import { hasFollowing, memberView } from '#runtime/frame/member-view.ts';
 import { isQuorumPossible, remedyOf, rescueOf } from '#runtime/frame/possible-quorum.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { isPlain, type Link } from '#sim/state/links.ts';
-import { actorName } from '#sim/state/world-core.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import { actorName } from '#sim/state/sim-state.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { SafetyView } from '#protocol/safety.ts';
 import type { ClientView, Frame, Headline, LinkView, MemberView, PlaybackSpeed, RunView } from '#protocol/frame.ts';
 

@@ -1,8 +1,8 @@
 /** Faults in force as the page sees them. */
 
-import type { LatencyRange } from '#terminal/world-command.ts';
+import type { LatencyRange } from '#terminal/sim-command.ts';
 import { sameLatency, type Link } from '#sim/state/links.ts';
-import type { MemberClock, SimMember } from '#sim/state/slot.ts';
+import type { MemberClock, SimMember } from '#sim/state/sim-member.ts';
 import type { RunOptions } from '#sim/run/options.ts';
 import type { ClockView, LatencyView, LinkSettingsView, MemberFaults } from '#protocol/frame.ts';
 

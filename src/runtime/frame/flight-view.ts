@@ -6,7 +6,7 @@ import { messageEntries, messageFields, messageKind } from '#runtime/frame/messa
 import { openEnvelope } from '#etcd/server/contract/envelope.ts';
 import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { MESSAGE_TYPES } from '#etcd/raft/message.ts';
-import type { ScheduledEvent, SimEvent, InFlightMessage } from '#sim/state/agenda.ts';
+import type { ScheduledEvent, SimEvent, InFlightMessage } from '#sim/state/event-queue.ts';
 import { FIRST_CLIENT } from '#sim/state/links.ts';
 import type { CrowdView, MessageView } from '#protocol/frame.ts';
 

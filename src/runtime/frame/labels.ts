@@ -5,7 +5,7 @@
  */
 
 import type { EventId } from '#base/brand.ts';
-import { externalActivity } from '#sim/outside/labels.ts';
+import { externalActivity } from '#sim/external-clients/labels.ts';
 
 const LABELS_MAX = 20_000;
 const LABEL_CHARS_MAX = 60;

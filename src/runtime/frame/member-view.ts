@@ -8,7 +8,7 @@ import { idToHex, type ActorNames } from '#runtime/frame/actor-names.ts';
 import { EMPTY_DETAIL, type MemberDetail } from '#runtime/frame/member-detail.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import type { RunOptions } from '#sim/run/options.ts';
-import { canComeBack, worldTime, type SimMember } from '#sim/state/slot.ts';
+import { canComeBack, worldTime, type SimMember } from '#sim/state/sim-member.ts';
 import type { LogView, MemberView } from '#protocol/frame.ts';
 
 /**

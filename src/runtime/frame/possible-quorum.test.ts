@@ -1,8 +1,8 @@
 /** Who has to be started again for a majority to meet: as many as that takes, and only who can help. */
 import { expect, it } from 'vitest';
-import { LiveRunFixture } from '#runtime/testing/live-lab.ts';
+import { LiveRunFixture } from '#runtime/testing/live-run-fixture.ts';
 import { isQuorumPossible, rescueOf } from '#runtime/frame/possible-quorum.ts';
-import { headlineIn } from '#runtime/why/testing/page-claims.ts';
+import { headlineIn } from '#runtime/explain/testing/page-claims.ts';
 import type { Headline } from '#protocol/frame.ts';
 
 it('names as many members as it takes, on one side of the network, with disks of their own', async () => {

@@ -1,7 +1,7 @@
 /** Whether a majority can meet, and what it would take. */
 
-import { canComeBack, type SimMember } from '#sim/state/slot.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import { canComeBack, type SimMember } from '#sim/state/sim-member.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { Remedy } from '#protocol/frame.ts';
 
 /**

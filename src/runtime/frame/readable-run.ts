@@ -6,9 +6,9 @@
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { ActorNames } from '#runtime/frame/actor-names.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 export interface ReadableRun {
   readonly sim: Simulator;

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { adviceOn } from '#runtime/lessons/advice.ts';
+import { adviceOn } from '#runtime/lessons/lint.ts';
 import { playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';
 import { DEFECT_IDS, defectFile } from '#protocol/defects.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { adviceOn } from '#runtime/lessons/advice.ts';
+import { adviceOn } from '#runtime/lessons/lint.ts';
 import { checkRules, playLessonSync, rightOf } from '#runtime/lessons/check-lesson.ts';
 import { isLesson } from '#runtime/lessons/lesson-lines.ts';
 import { sheetOf } from '#runtime/lessons/lesson-sheet.ts';

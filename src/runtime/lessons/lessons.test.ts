@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { adviceOn } from '#runtime/lessons/advice.ts';
+import { adviceOn } from '#runtime/lessons/lint.ts';
 import { checkRules, playLessonSync } from '#runtime/lessons/check-lesson.ts';
 import { isQuiz } from '#runtime/lessons/lesson.ts';
 import { readLesson } from '#runtime/lessons/read-lesson.ts';

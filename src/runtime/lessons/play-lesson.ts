@@ -8,12 +8,12 @@ import { SeenViolations } from '#analysis/checker/live/seen-violations.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import { LessonRecorder } from '#runtime/lessons/course.ts';
-import { ResponseRecorder } from '#runtime/lessons/heard.ts';
+import { LessonRecorder } from '#runtime/lessons/lesson-recorder.ts';
+import { ResponseRecorder } from '#runtime/lessons/response-recorder.ts';
 import type { Lesson } from '#runtime/lessons/lesson.ts';
 import type { Done, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
 import { playScenario } from '#sim/scenario/scenario.ts';
-import type { Steps, DriverResponse } from '#sim/hosts/demands.ts';
+import type { Steps, DriverResponse } from '#sim/hosts/driver-requests.ts';
 
 /** The client that the commands of lessons belong to: whoever learns. */
 export const LESSON_CLIENT = 'you';

@@ -13,7 +13,7 @@ import type {
   TextStep,
 } from '#runtime/lessons/lesson.ts';
 import { readLines, type LessonWord, type Said } from '#runtime/lessons/lesson-lines.ts';
-import { readDrawing } from '#analysis/reachability/read-drawing.ts';
+import { readDrawing } from '#analysis/reachability/read-sketch.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import { DECIDED_QUESTIONS, LESSON_PANELS, type DecidedQuestion, type LessonPanel } from '#protocol/lesson.ts';
 

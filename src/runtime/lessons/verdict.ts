@@ -3,8 +3,8 @@
 import type { AnswerCondition, QuestionStep, LessonProblem } from '#runtime/lessons/lesson.ts';
 import { withIt } from '#runtime/lessons/read-lesson.ts';
 import { watchOf, type Watch } from '#runtime/lessons/watch.ts';
-import type { Steps } from '#sim/hosts/demands.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Steps } from '#sim/hosts/driver-requests.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /**
  * What can be chosen, and whether it is true. Answers are named by their number from 1, a click by what was clicked.

@@ -3,8 +3,8 @@
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { Condition } from '#sim/conditions/condition.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
-import type { Steps } from '#sim/hosts/demands.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Steps } from '#sim/hosts/driver-requests.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Mutable; owned by who plays. */
 export class Watch {

@@ -1,6 +1,6 @@
 /** Dispatches the queries of the page of a real cluster. */
 
-import type { CopyQuery, LineQuery, LookQuery } from '#protocol/attached.ts';
+import type { CopyQuery, LineQuery, LookQuery } from '#protocol/remote.ts';
 import { copyKeys } from '#runtime/remote/copy.ts';
 import { readData, type RealQuery } from '#runtime/remote/read-data.ts';
 import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';

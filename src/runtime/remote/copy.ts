@@ -1,7 +1,7 @@
 /** The keys of a real cluster as the beginning of one in the tab. */
 
 import { copiedKeys } from '#sim/scenario/copied-keys.ts';
-import type { CopyAnswer, CopyQuery } from '#protocol/attached.ts';
+import type { CopyAnswer, CopyQuery } from '#protocol/remote.ts';
 import { keyAfter, prefixRange } from '#protocol/data/key-range.ts';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX } from '#protocol/data/snapshot.ts';
 import type { GatewayTrouble } from '#runtime/remote/gateway.ts';

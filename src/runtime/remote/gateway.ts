@@ -1,7 +1,7 @@
 /** Requests to one endpoint and their results, independent of the transport (Node or browser). */
 
 import type { ApiError } from '#etcd/api/errors.ts';
-import type { RemoteFailure } from '#protocol/attached.ts';
+import type { RemoteFailure } from '#protocol/remote.ts';
 
 export type GatewayAnswer =
   | { readonly type: 'ok'; readonly text: string }

@@ -5,7 +5,7 @@
 
 import type * as v from 'valibot';
 
-import type { RealCluster, RealEndpoint, RealMember, RealStatus } from '#protocol/attached.ts';
+import type { RealCluster, RealEndpoint, RealMember, RealStatus } from '#protocol/remote.ts';
 import { isSameEndpoint } from '#runtime/remote/endpoints.ts';
 import type { AskGateway, GatewayAnswer, GatewayTrouble } from '#runtime/remote/gateway.ts';
 import { membersAnswer, readAnswer, statusAnswer } from '#runtime/remote/gateway-answers.ts';

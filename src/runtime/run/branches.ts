@@ -5,7 +5,7 @@
 
 import * as v from 'valibot';
 import { assertDefined } from '#base/assert.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { validateRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
 
 /**

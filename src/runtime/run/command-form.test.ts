@@ -6,18 +6,18 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { anySimCommand } from '#terminal/testing/any-world-command.ts';
-import type { SimCommand } from '#terminal/world-command.ts';
+import { anySimCommand } from '#terminal/testing/any-sim-command.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
 import { runToFile, runToFragment } from '#runtime/share/give-run.ts';
 import { readGivenRun } from '#runtime/share/link.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { runScript } from '#sim/world/script.ts';
+import { runScript } from '#sim/simulator/script.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 import { simTime } from '#base/brand.ts';
 
 const empty = newRunSpec(7, { ...defaultRunOptions(), nodes: 2 });

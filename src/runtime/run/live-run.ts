@@ -1,7 +1,7 @@
 /**
  * One run while it is played in the page: the world, its members, its terminals, and what is shown and stored of it.
  * Plays one instant when it is told to; when that is, is the conductor's business. All methods are called in turn
- * (turns.ts), so that nothing comes between the halves of an instant.
+ * (serial-queue.ts), so that nothing comes between the halves of an instant.
  */
 
 import { actorNamesOf } from '#runtime/frame/build.ts';
@@ -14,21 +14,21 @@ import type { WorkerMemberHost } from '#runtime/workers/members.ts';
 import type { RunStore } from '#runtime/run/store.ts';
 import { RunFlights } from '#runtime/frame/run-flights.ts';
 import { SafetyWatch, type LogRead, type SavedSafety } from '#runtime/run/safety-watch.ts';
-import { TraceWindow } from '#runtime/why/trace-window.ts';
-import { TimelineBuilder, type TimelineState } from '#runtime/feed/tape.ts';
+import { TraceWindow } from '#runtime/explain/trace-window.ts';
+import { TimelineBuilder, type TimelineState } from '#runtime/feed/timeline.ts';
 import { nextProcessNumber, Terminals, type NextRun, type Shell } from '#runtime/terminal/terminals.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
-import type { BreakAction } from '#terminal/world-command.ts';
+import type { BreakAction } from '#terminal/sim-command.ts';
 import { simTime, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
-import type { Checkpoint } from '#sim/world/checkpoint.ts';
+import type { Serializable } from '#base/serializable.ts';
+import type { Checkpoint } from '#sim/simulator/checkpoint.ts';
 import type { BreakAnswer } from '#sim/conditions/waits.ts';
-import type { MemberResult } from '#sim/state/node-host.ts';
+import type { MemberResult } from '#sim/state/member-host.ts';
 import type { RunSpec, TimedCommand } from '#sim/run/spec.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 
 /** What a reload brings back besides the members. */

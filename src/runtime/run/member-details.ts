@@ -6,8 +6,8 @@
 import { askDetail } from '#runtime/frame/ask-detail.ts';
 import type { ReadableRun } from '#runtime/frame/readable-run.ts';
 import type { MemberDetail } from '#runtime/frame/member-detail.ts';
-import type { SimMember } from '#sim/state/slot.ts';
-import type { MemberWork } from '#sim/state/node-host.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import type { MemberWork } from '#sim/state/member-host.ts';
 
 /** What it needs of the run that it belongs to (live-run.ts). */
 interface Run extends ReadableRun {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { NO_NODE, nodeId, simTime } from '#base/brand.ts';
 import type { MemberStatus } from '#etcd/server/contract/step.ts';
 import { SafetyWatch } from '#runtime/run/safety-watch.ts';
-import { createSimMember, type SimMember } from '#sim/state/slot.ts';
+import { createSimMember, type SimMember } from '#sim/state/sim-member.ts';
 import { defaultRunOptions, memberConfigs } from '#sim/run/options.ts';
 
 const status: MemberStatus = {

@@ -8,20 +8,20 @@
  */
 
 import type { Bytes } from '#base/bytes.ts';
-import { asPlain, decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/plain.ts';
+import { asPlain, decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/serializable.ts';
 import type { LogAnswer } from '#etcd/server/contract/inspection.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { OperationLog } from '#runtime/feed/operations.ts';
 import { CELLS_MAX } from '#runtime/frame/member-detail.ts';
 import type { SavedBlock, SavedMap } from '#analysis/checker/report/bounded-map.ts';
-import { isRunning } from '#sim/state/world-core.ts';
+import { isRunning } from '#sim/state/sim-state.ts';
 import { LiveChecks, type SavedLiveChecks } from '#analysis/checker/live/all.ts';
 import { LogCells, type LogCellView } from '#analysis/checker/raft/log-cells.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
-import type { SimMember } from '#sim/state/slot.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 import { SAFETY_GROUPS, type SafetyGroup, type SafetyProperty, type SafetyView } from '#protocol/safety.ts';
-import type { Operations } from '#protocol/why/operations.ts';
+import type { Operations } from '#protocol/explain/operations.ts';
 
 const GROUPS = Object.entries(SAFETY_GROUPS) as readonly (readonly [SafetyGroup, readonly SafetyProperty[]])[]; // the object's own keys
 const WATCHED = GROUPS.flatMap(([group, properties]) => properties.map((property) => [group, property] as const));
@@ -34,7 +34,7 @@ const MEMORY_FORM = 1;
 
 /** The parts of a checkpoint's view that belong to the checks. */
 export interface SavedSafety {
-  /** The verdicts so far (scoreboard.ts). */
+  /** The verdicts so far (property-tracker.ts). */
   readonly safety: Serializable;
   /** A {@link Memory}. Checkpoints of earlier releases and the state in a run file have none. */
   readonly safetyMemory: Serializable;

@@ -10,10 +10,10 @@
 
 import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
-import { asPlain, decodePlain, encodePlain } from '#base/plain.ts';
+import { asPlain, decodePlain, encodePlain } from '#base/serializable.ts';
 import { branchesFrom, type BranchState } from '#runtime/run/branches.ts';
 import type { Records } from '#runtime/workers/environment.ts';
-import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/sealed.ts';
+import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/checksummed.ts';
 import type { Present, StoredCheckpoint, StoredResult, StoredRun, TakeOver } from '#runtime/run/stored-run.ts';
 import { readVersion1 } from '#runtime/run/version-1.ts';
 import { decodeRunSpec, encodeRunSpec, validateRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';

@@ -1,8 +1,8 @@
 /** A run as it comes out of a tab's storage, whichever form it was stored in. */
 
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { BranchState } from '#runtime/run/branches.ts';
-import type { Checkpoint } from '#sim/world/checkpoint.ts';
+import type { Checkpoint } from '#sim/simulator/checkpoint.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
 
 /** The present, in virtual µs. */

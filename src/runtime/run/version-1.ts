@@ -8,9 +8,9 @@
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader } from '#base/codec.ts';
 import { crc32c } from '#base/crc32c.ts';
-import { decodePlain } from '#base/plain.ts';
+import { decodePlain } from '#base/serializable.ts';
 import { branchesFrom } from '#runtime/run/branches.ts';
-import { unseal, unsealCheckpoint } from '#runtime/run/sealed.ts';
+import { unseal, unsealCheckpoint } from '#runtime/run/checksummed.ts';
 import type { Present, StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
 import { decodeRunSpec, validateRunSpec } from '#sim/run/spec.ts';
 

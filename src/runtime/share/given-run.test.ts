@@ -4,14 +4,14 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createController } from '#runtime/conductor.ts';
+import { createController } from '#runtime/controller.ts';
 import { runToFile, runToFragment, shareRun, type RunExport } from '#runtime/share/give-run.ts';
 import { fragmentToRun, readGivenRun } from '#runtime/share/link.ts';
 import { Page } from '#runtime/testing/test-page.ts';
 import { FakeStorage, TestTab } from '#runtime/testing/test-tab.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
-import type { SimController, Notice } from '#protocol/conductor.ts';
+import type { SimController, Notice } from '#protocol/controller.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { LINK_CHARACTERS_MAX, type ViewOptions } from '#protocol/shared-run.ts';
 

@@ -8,7 +8,7 @@ import { deflateSync } from 'fflate';
 import { fromBase64url, toBase64url } from '#runtime/share/base64url.ts';
 import type { RunExport } from '#runtime/share/give-run.ts';
 import { inflate } from '#runtime/share/inflate.ts';
-import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/sealed.ts';
+import { sealCheckpoint, unsealCheckpoint } from '#runtime/run/checksummed.ts';
 import type { StoredCheckpoint, StoredRun } from '#runtime/run/stored-run.ts';
 import { DecodeError } from '#base/codec.ts';
 

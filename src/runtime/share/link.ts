@@ -2,8 +2,8 @@
  * Reads runs that were given away (give-run.ts). What comes from outside is checked and bounded; an error is a value.
  */
 
-import { isRecord } from '#base/plain.ts';
-import { profileOf } from '#base/profile.ts';
+import { isRecord } from '#base/serializable.ts';
+import { profileOf } from '#base/etcd-version.ts';
 import { bookmarksFromText, checkBookmarks } from '#runtime/share/given-bookmarks.ts';
 import { fromBase64url } from '#runtime/share/base64url.ts';
 import { FILE_CHARACTERS_MAX } from '#runtime/share/file-size.ts';

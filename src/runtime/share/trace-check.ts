@@ -3,13 +3,13 @@
  * hashed.
  */
 
-import { ChunkPool } from '#runtime/past/chunk-pool.ts';
-import { HeadlessRun, type HeadlessSetup } from '#runtime/past/replay/headless-run.ts';
-import { CheckpointCache } from '#runtime/past/past.ts';
+import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
+import { HeadlessRun, type HeadlessSetup } from '#runtime/time-travel/replay/headless-run.ts';
+import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
 import type { RunExport } from '#runtime/share/give-run.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
-import type { Notice } from '#protocol/conductor.ts';
+import type { Notice } from '#protocol/controller.ts';
 
 /** Hash of the trace of all instants up to and with `at` (virtual µs), in hex; undefined if it got stale on the way. */
 export async function traceHashAt(

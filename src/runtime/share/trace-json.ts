@@ -7,14 +7,14 @@
 import { base64 } from '#base/text/base64.ts';
 import { eventActor, simTime, type SimTime } from '#base/brand.ts';
 import { equalBytes, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
-import { decodePlain } from '#base/plain.ts';
+import { decodePlain } from '#base/serializable.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
-import type { ReplayEnvironment } from '#runtime/past/replay/replica.ts';
+import type { ReplayEnvironment } from '#runtime/time-travel/replay/replica.ts';
 import { FILE_CHARACTERS_MAX, requireReadable } from '#runtime/share/file-size.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { runNextStep } from '#sim/hosts/player.ts';
 import type { RunSpec } from '#sim/run/spec.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 
 /** Events in one file, the newest: a longer trace would not be opened by anything. */

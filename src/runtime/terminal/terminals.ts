@@ -6,7 +6,7 @@
 
 import { terminalOf } from '#runtime/frame/actor-names.ts';
 import { HOME } from '#terminal/file-request.ts';
-import type { RunOptionsInput } from '#terminal/world-command.ts';
+import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import { answerTo, type WaitSources } from '#runtime/terminal/wait-answers.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import type { loadScenario } from '#sim/scenario/load.ts';
@@ -15,8 +15,8 @@ import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import type { readsInput } from '#sim/shell/standard-input.ts';
 import type { Run, SessionSetting, ShellSession } from '#sim/shell/session.ts';
-import type { Simulator } from '#sim/world/world.ts';
-import type { TerminalEvent } from '#protocol/conductor.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
+import type { TerminalEvent } from '#protocol/controller.ts';
 
 /** etcdctl's own. */
 const DEFAULT_ENDPOINT = '127.0.0.1:2379';

@@ -1,10 +1,10 @@
 /** Whether what a line of a shell waits for is there, and what it is told then. Asked after each instant. */
 
-import type { BreakAction } from '#terminal/world-command.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { BreakAction } from '#terminal/sim-command.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { Question } from '#sim/conditions/answers.ts';
 import type { BreakAnswer, JobWait } from '#sim/conditions/waits.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 export interface WaitSources {
   readonly sim: () => Simulator;

@@ -4,7 +4,7 @@
  */
 
 import type { WorkerMemberHost } from '#runtime/workers/members.ts';
-import type { MemberHost } from '#sim/state/node-host.ts';
+import type { MemberHost } from '#sim/state/member-host.ts';
 
 const TRIES_MAX = 2000;
 

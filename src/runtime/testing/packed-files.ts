@@ -1,7 +1,7 @@
 /** The files of a browser's storage as one file, for recordings of what released pages stored (`e2e/released`). */
 
 import { deflateSync, inflateSync } from 'fflate';
-import { decodePlain, encodePlain } from '#base/plain.ts';
+import { decodePlain, encodePlain } from '#base/serializable.ts';
 
 /** Bytes of files by their path in the origin private file system. */
 export type StoredFiles = ReadonlyMap<string, Uint8Array<ArrayBuffer>>;

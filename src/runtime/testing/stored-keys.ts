@@ -2,7 +2,7 @@
 
 import { utf8 } from '#base/bytes.ts';
 import { showBytes } from '#protocol/data/byte-text.ts';
-import type { SimController } from '#protocol/conductor.ts';
+import type { SimController } from '#protocol/controller.ts';
 import { prefixEnd, type StoredKey } from '#protocol/data/data.ts';
 
 /** A key, and the start of its value, as text. */

@@ -1,11 +1,11 @@
 /** A visitor's page in memory: a tab, its conductor, and all that the conductor told it. */
 
-import { createController } from '#runtime/conductor.ts';
+import { createController } from '#runtime/controller.ts';
 import { readGivenRun } from '#runtime/share/link.ts';
 import { keysOf, type TextKey } from '#runtime/testing/stored-keys.ts';
 import { TestTab, type FakeStorage, type TabOptions } from '#runtime/testing/test-tab.ts';
 import { traceHashAt } from '#runtime/share/trace-check.ts';
-import type { SimController, Notice, TerminalEvent, Update } from '#protocol/conductor.ts';
+import type { SimController, Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { LessonView } from '#protocol/lesson.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';

@@ -5,11 +5,11 @@
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
-import type { MemberHost } from '#sim/state/node-host.ts';
+import type { MemberHost } from '#sim/state/member-host.ts';
 import { leaderName } from '#sim/conditions/answers.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 
 export interface LoadBenchOptions {
   readonly nodes: number;

@@ -2,7 +2,7 @@
 
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { nodeHostContract, type ContractCase, type HostAnswer, type HostCall } from '#sim/hosts/contract.ts';
-import type { MemberHost } from '#sim/state/node-host.ts';
+import type { MemberHost } from '#sim/state/member-host.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
 

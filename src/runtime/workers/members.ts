@@ -10,7 +10,7 @@
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { assert, assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { NodeClient, NodeError, type After, type WorkerPort } from '#runtime/workers/node-client.ts';
 import type { NodeReply, NodeRequest, SentBlock } from '#runtime/workers/node-message.ts';
 import { InProcessHost, type MemberKind, type MemberMachine } from '#sim/hosts/in-process-host.ts';
@@ -21,7 +21,7 @@ import {
   type MemberWork,
   type MemberHost,
   type RestoreInfo,
-} from '#sim/state/node-host.ts';
+} from '#sim/state/member-host.ts';
 import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 
 export interface MembersSetup {

@@ -7,12 +7,12 @@ import { unreachable } from '#base/assert.ts';
 import { eventIdFromNumber, simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
-import { asPlain, decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
+import { asPlain, decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import type { InspectQuery, MemberConfig, StartInfo, StepOutput } from '#etcd/server/contract/step.ts';
 import { readStepInput, readStepOutput, writeStepInput, writeStepOutput } from '#runtime/workers/step-codec.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
-import { readBlocks, writeBlocks } from '#sim/world/checkpoint.ts';
-import type { DiskOnExit, MemberCheckpoint, MemberOp, RestoreInfo } from '#sim/state/node-host.ts';
+import { readBlocks, writeBlocks } from '#sim/simulator/checkpoint.ts';
+import type { DiskOnExit, MemberCheckpoint, MemberOp, RestoreInfo } from '#sim/state/member-host.ts';
 
 export type NodeRequest =
   | { readonly type: 'perform'; readonly ops: readonly MemberOp[] }

@@ -4,7 +4,7 @@ import { unreachable } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { NodeReply, NodeRequest, SentBlock, SentCheckpoint } from '#runtime/workers/node-message.ts';
 import { InProcessHost, type MemberKind, type MemberMachine } from '#sim/hosts/in-process-host.ts';
-import { performWork, type MemberCheckpoint } from '#sim/state/node-host.ts';
+import { performWork, type MemberCheckpoint } from '#sim/state/member-host.ts';
 import type { MemoryDisk } from '#etcd/wal/memory-disk.ts';
 
 /** Mutable; owned by the worker. */

@@ -10,7 +10,7 @@ import { unreachable } from '#base/assert.ts';
 import { eventIdFromNumber, nodeId, simTime, type EventId, type NodeId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, type Reader, type Writer } from '#base/codec.ts';
-import { DECISIONS } from '#base/decision.ts';
+import { DECISIONS } from '#base/manual-action.ts';
 import type {
   CallId,
   Halt,
@@ -25,7 +25,7 @@ import type {
 } from '#etcd/server/contract/step.ts';
 import { crashPointOf } from '#etcd/server/contract/crash-points.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import { TextReader, TextWriter } from '#runtime/workers/text-table.ts';
 
 const ITEM = {

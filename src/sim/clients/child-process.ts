@@ -1,10 +1,10 @@
 /** Processes that programs started: their beginning, and signals from the terminal that reach them. */
 
 import type { EventId } from '#base/brand.ts';
-import type { SimEvent } from '#sim/state/agenda.ts';
+import type { SimEvent } from '#sim/state/event-queue.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { launchProcess, settleProcesses, stepProcess } from '#sim/clients/process.ts';
-import type { SimState } from '#sim/state/world-core.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 /** The time of a `spawn` has come. */
 export function startChild(core: SimState, client: ClientActor, item: Extract<SimEvent, { readonly type: 'spawn' }>): void {

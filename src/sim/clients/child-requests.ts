@@ -7,7 +7,7 @@ import type { ProgramEffect, ProgramEvent } from '#terminal/program.ts';
 import { millis, type EventId } from '#base/brand.ts';
 import type { ClientActor, Process } from '#sim/state/client.ts';
 import { toGrid } from '#sim/state/links.ts';
-import type { SimState } from '#sim/state/world-core.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 import { HOME, resolvePath } from '#terminal/file-request.ts';
 
 const SPAWN_MICROS = millis(1);

@@ -8,20 +8,20 @@ import type { CallEvent } from '#terminal/program.ts';
 import { methodByPath } from '#etcd/api/rpc.ts';
 import { unreachable } from '#base/assert.ts';
 import type { EventId } from '#base/brand.ts';
-import { extended } from '#base/plain.ts';
+import { extended } from '#base/serializable.ts';
 import type { Reply } from '#etcd/server/contract/step.ts';
-import type { SimEvent, CallItem, InFlightMessage } from '#sim/state/agenda.ts';
+import type { SimEvent, CallItem, InFlightMessage } from '#sim/state/event-queue.ts';
 import { TAKEN_BYTES, type Call, type ClientActor } from '#sim/state/client.ts';
 import { startChild } from '#sim/clients/child-process.ts';
 import { stepProcess } from '#sim/clients/process.ts';
 import { repeatCall, repeatLater } from '#sim/network/retry-policy.ts';
-import { FROZEN_INBOX_MAX, type SimMember } from '#sim/state/slot.ts';
+import { FROZEN_INBOX_MAX, type SimMember } from '#sim/state/sim-member.ts';
 import { urlAt } from '#sim/state/endpoint.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { greet } from '#sim/network/secure.ts';
 import { probePeers, tellConnections } from '#sim/network/probes.ts';
 import { confirmSnapshot, reportLoss, sendBreak, sendCallItem } from '#sim/network/sending.ts';
-import { clientOf, nowOf, simMemberOf, type SimState } from '#sim/state/world-core.ts';
+import { clientOf, nowOf, simMemberOf, type SimState } from '#sim/state/sim-state.ts';
 
 /** gRPC codes after which nobody knows whether the request took effect. */
 const DEADLINE_EXCEEDED = 4;

@@ -1,23 +1,23 @@
 /** Processes of clients: starting a program, giving it events, doing what it asks for. */
 
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
-import type { SimCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
 import { assertDefined, unreachable } from '#base/assert.ts';
 import { millis, type EventId } from '#base/brand.ts';
 import { bytesOfText, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
-import { encodePlain } from '#base/plain.ts';
+import { encodePlain } from '#base/serializable.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { reachChild, spawnChild } from '#sim/clients/child-requests.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
-import type { CallItem } from '#sim/state/agenda.ts';
+import type { CallItem } from '#sim/state/event-queue.ts';
 import { callFrom, processFrom, type Call, type ClientActor, type Parent, type Process } from '#sim/state/client.ts';
 import { doFile } from '#sim/files/process-files.ts';
 import { toGrid } from '#sim/state/links.ts';
-import { memberTime } from '#sim/state/slot.ts';
+import { memberTime } from '#sim/state/sim-member.ts';
 import { mayRepeat } from '#sim/network/retry-policy.ts';
 import { plainPort, someoneSpeaksTls } from '#sim/network/secure.ts';
 import { sendCallItem } from '#sim/network/sending.ts';
-import { clientNamed, nowOf, rememberExit, routeTo, type SimState } from '#sim/state/world-core.ts';
+import { clientNamed, nowOf, rememberExit, routeTo, type SimState } from '#sim/state/sim-state.ts';
 
 /** A port that nobody listens on refuses after this long. */
 const REFUSE_MICROS = millis(1);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 
-import type { SimCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
+import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/simulator/checkpoint.ts';
 import { InProcessHost } from '#sim/hosts/in-process-host.ts';
 import { runNextStep, advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
@@ -11,7 +11,7 @@ import { newRunSpec } from '#sim/run/spec.ts';
 import { TOY_KIND } from '#sim/testing/toy-member.ts';
 import { filerProgram, parentProgram } from '#sim/testing/toy-parent.ts';
 import { TOY_PROGRAMS } from '#sim/testing/toy-program.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 
 const PROGRAMS = { ...TOY_PROGRAMS, parent: parentProgram, filer: filerProgram };
 const A = '127.0.0.1:2379';

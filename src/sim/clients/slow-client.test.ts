@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 
 import { fromUtf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import type { SimCommand } from '#terminal/world-command.ts';
-import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
+import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/simulator/checkpoint.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 
 const at = (ms: number, command: SimCommand): TimedCommand => ({ at: ms * 1000, command });
 const etcdctl = (ms: number, process: string, ...words: string[]): TimedCommand =>

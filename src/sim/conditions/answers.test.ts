@@ -10,7 +10,7 @@ import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Answers are plain data of the type that src/etcd/server/contract/inspection.ts gives for the question. */
 interface AnswerOf {

@@ -9,11 +9,11 @@ import type { JobStatus, Predicate } from '#terminal/predicate/predicate.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import { bytesOfText, EMPTY_BYTES, textOfBytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
-import { activeFaults } from '#sim/faults/in-force.ts';
+import type { Serializable } from '#base/serializable.ts';
+import { activeFaults } from '#sim/faults/active-faults.ts';
 import { momentOf, type MomentEvents } from '#sim/conditions/moment-events.ts';
-import { clientOfProcess, type ProcessEnd } from '#sim/state/world-core.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import { clientOfProcess, type ProcessEnd } from '#sim/state/sim-state.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Keys under a prefix among which the owner is looked for. */
 const OWNER_KEYS_MAX = 1000;

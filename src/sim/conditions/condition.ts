@@ -5,9 +5,9 @@
 
 import { hasMoments } from '#terminal/predicate/predicate-eval.ts';
 import type { Predicate } from '#terminal/predicate/predicate.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { evaluateOn, questionKey, type Answers, type Question } from '#sim/conditions/answers.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 export interface ConditionSetup {
   readonly predicate: Predicate;

@@ -8,7 +8,7 @@ import { eventActor } from '#base/brand.ts';
 import { RAFT_EVENTS } from '#etcd/raft/event.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import { decodeTrace, TRACE_SCHEMA, type TraceEvent } from '#etcd/trace/event.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Kinds that `event` knows: those of the trace, and those of the Raft core's own events. */
 export const EVENT_KINDS: readonly string[] = [

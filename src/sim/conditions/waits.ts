@@ -1,6 +1,6 @@
 /** What a shell in a terminal or a scenario waits for; whoever plays the world answers when it has come. */
 
-import type { BreakAction, RunOptionsInput } from '#terminal/world-command.ts';
+import type { BreakAction, RunOptionsInput } from '#terminal/sim-command.ts';
 import type { SimTime } from '#base/brand.ts';
 import type { Condition } from '#sim/conditions/condition.ts';
 import type { Question } from '#sim/conditions/answers.ts';

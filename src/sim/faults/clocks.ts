@@ -3,9 +3,9 @@
 import type { EventId } from '#base/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { toGrid } from '#sim/state/links.ts';
-import { memberTime, type SimMember } from '#sim/state/slot.ts';
+import { memberTime, type SimMember } from '#sim/state/sim-member.ts';
 import { settingText } from '#sim/run/setting-text.ts';
-import { nowOf, type SimState } from '#sim/state/world-core.ts';
+import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 
 interface ClockChange {
   readonly rate?: number;

@@ -3,14 +3,14 @@
  * themselves are the member's (src/etcd/wal).
  */
 
-import type { DiskSettings } from '#terminal/world-command.ts';
+import type { DiskSettings } from '#terminal/sim-command.ts';
 import type { SaveRequest } from '#etcd/server/contract/step.ts';
 import type { EventId } from '#base/brand.ts';
 import { settingText } from '#sim/run/setting-text.ts';
 import { drawLatency } from '#sim/state/links.ts';
-import type { DiskOnExit } from '#sim/state/node-host.ts';
-import type { SimMember } from '#sim/state/slot.ts';
-import { nowOf, type SimState } from '#sim/state/world-core.ts';
+import type { DiskOnExit } from '#sim/state/member-host.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 import type { FlipPlace } from '#etcd/wal/disk-faults.ts';
 
 /** Bytes of an unflushed write that a power loss may leave behind, at most. */

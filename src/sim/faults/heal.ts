@@ -8,9 +8,9 @@ import { healClock } from '#sim/faults/clocks.ts';
 import { changeDisk } from '#sim/faults/disks.ts';
 import { disarmMember, thawClient, thawMember } from '#sim/faults/processes.ts';
 import { sameLatency } from '#sim/state/links.ts';
-import type { SimMember } from '#sim/state/slot.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 import { settleLinks } from '#sim/network/sending.ts';
-import { nowOf, type SimState } from '#sim/state/world-core.ts';
+import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 
 export function healNetwork(core: SimState, cause: EventId): void {
   core.links.heal();

@@ -9,11 +9,11 @@ import type { EventId } from '#base/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
 import { lossOfPower, settleFate } from '#sim/faults/disks.ts';
 import { releaseClient, releaseMember } from '#sim/clients/delivery.ts';
-import { databaseIn, memberTime, SOUND_DISK, wallOffset, type SimMember } from '#sim/state/slot.ts';
-import type { DiskOnExit } from '#sim/state/node-host.ts';
+import { databaseIn, memberTime, SOUND_DISK, wallOffset, type SimMember } from '#sim/state/sim-member.ts';
+import type { DiskOnExit } from '#sim/state/member-host.ts';
 import { refusePeers } from '#sim/network/peer-tls.ts';
 import { loseInbound, reportLoss, sendBreak } from '#sim/network/sending.ts';
-import { nowOf, routeTo, type SimState } from '#sim/state/world-core.ts';
+import { nowOf, routeTo, type SimState } from '#sim/state/sim-state.ts';
 
 /**
  * Starts a member's process on its disk, in this instant.

@@ -3,10 +3,10 @@
 import type { Plan } from '#sim/state/plan.ts';
 import { fromBase64 } from '#base/text/base64.ts';
 import type { PlainFileRequest } from '#terminal/file-request.ts';
-import type { SimCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
 import { doRequest } from '#sim/files/process-files.ts';
-import { nowOf, type SimState } from '#sim/state/world-core.ts';
+import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 
 type FileCommand = Extract<SimCommand, { readonly type: 'file' }>;
 

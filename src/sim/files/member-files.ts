@@ -7,8 +7,8 @@
 import { HOME, resolvePath, type FileAnswer } from '#terminal/file-request.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Files } from '#sim/state/files.ts';
-import type { SimMember } from '#sim/state/slot.ts';
-import { isRunning, type SimState } from '#sim/state/world-core.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 
 /** The folder inside a data directory that holds `wal` and `snap`. */
 export const MEMBER_FOLDER = 'member';

@@ -3,7 +3,7 @@
 import { fileFailure, resolvePath, type FileAnswer, type FolderEntry } from '#terminal/file-request.ts';
 import type { DiskAnswer } from '#etcd/server/contract/inspection.ts';
 import { MEMBER_FOLDER, ownDirectories } from '#sim/files/member-files.ts';
-import type { SimState } from '#sim/state/world-core.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 /** Data directories that lie directly in a folder. */
 export function memberFoldersIn(core: SimState, folder: string): readonly FolderEntry[] {

@@ -2,8 +2,8 @@
 
 import { resolvePath } from '#terminal/file-request.ts';
 import { isMemberPath, memberPath } from '#sim/files/member-files.ts';
-import { databaseIn, setDatabase, type SimMember } from '#sim/state/slot.ts';
-import { isRunning, type SimState } from '#sim/state/world-core.ts';
+import { databaseIn, setDatabase, type SimMember } from '#sim/state/sim-member.ts';
+import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 
 interface Move {
   readonly path: string;

@@ -7,7 +7,7 @@ import type { ClientActor, Process } from '#sim/state/client.ts';
 import { restoreDirectory } from '#sim/files/restore-directory.ts';
 import { directoriesUnder, folderOf, isMemberPath, memberPath, missingFolder, readForProgram } from '#sim/files/member-files.ts';
 import { snapshotAnswer } from '#sim/files/snapshot-requests.ts';
-import { isRunning, nowOf, type SimState } from '#sim/state/world-core.ts';
+import { isRunning, nowOf, type SimState } from '#sim/state/sim-state.ts';
 import { storageAnswer } from '#sim/files/storage-version.ts';
 import { moveDirectory } from '#sim/files/move-directory.ts';
 import { listWithin } from '#sim/files/member-listing.ts';

@@ -4,7 +4,7 @@ import type { RestoreRequest } from '#terminal/restore-request.ts';
 import { encodeImage, freshMachine } from '#etcd/server/snapshot/image.ts';
 import { encodeDatabase, encodeSnapshotFile } from '#etcd/server/snapshot/file.ts';
 import { simTime } from '#base/brand.ts';
-import { restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
+import { restoreCheckpoint, takeCheckpoint } from '#sim/simulator/checkpoint.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { doRequest } from '#sim/files/process-files.ts';
@@ -12,7 +12,7 @@ import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { restoreDirectory } from '#sim/files/restore-directory.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 
 const spec = newRunSpec(3, { ...defaultRunOptions(), nodes: 3 });
 const HOME = '/home/you';

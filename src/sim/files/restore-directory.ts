@@ -10,7 +10,7 @@ import { refuseRestore, restoreSnapshot } from '#etcd/server/start/restore.ts';
 import { newestRelease } from '#sim/state/releases.ts';
 import { isMemberPath, MEMBER_FOLDER, readForProgram } from '#sim/files/member-files.ts';
 import { memberConfig } from '#sim/run/options.ts';
-import type { SimState } from '#sim/state/world-core.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 const failed = (message: string, isBegun = false): RestoreAnswer => ({ type: 'refused', message, isBegun });
 

@@ -7,7 +7,7 @@ import { simTime } from '#base/brand.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 
 /** One member and a client that types. */
 class Session {

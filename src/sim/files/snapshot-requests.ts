@@ -4,7 +4,7 @@ import type { FileAnswer, SnapshotStatusRequest } from '#terminal/file-request.t
 import { snapshotStatus } from '#etcd/server/snapshot/status.ts';
 import { readForProgram } from '#sim/files/member-files.ts';
 import { newestRelease } from '#sim/state/releases.ts';
-import type { SimState } from '#sim/state/world-core.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 /** What a snapshot holds. Errors in etcd's words, which lack the file's name. */
 export function snapshotAnswer(core: SimState, { path, at = 0 }: SnapshotStatusRequest): FileAnswer {

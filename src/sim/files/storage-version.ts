@@ -4,11 +4,11 @@ import { fileFailure, type FileAnswer, type StorageRequest } from '#terminal/fil
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { decodeSnapshotFile, encodeDatabase } from '#etcd/server/snapshot/file.ts';
 import { decodeImage, encodeImage } from '#etcd/server/snapshot/image.ts';
-import { OLDEST_STORAGE } from '#etcd/server/state/parts.ts';
+import { OLDEST_STORAGE } from '#etcd/server/state/server-state.ts';
 import { DecodeError } from '#base/codec.ts';
 import { DATABASE, memberPath } from '#sim/files/member-files.ts';
-import { databaseIn, directoryOf, setDatabase } from '#sim/state/slot.ts';
-import { isRunning, type SimState } from '#sim/state/world-core.ts';
+import { databaseIn, directoryOf, setDatabase } from '#sim/state/sim-member.ts';
+import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 
 const invalid = (message: string): FileAnswer => ({ type: 'error', code: 'EINVAL', message });
 

@@ -6,18 +6,18 @@
  */
 
 import type { ProgramRegistry } from '#terminal/program.ts';
-import type { SimCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { AssertionError, assert } from '#base/assert.ts';
 import { simTime } from '#base/brand.ts';
-import { encodePlain, type Serializable } from '#base/plain.ts';
+import { encodePlain, type Serializable } from '#base/serializable.ts';
 import { equalBytes } from '#base/bytes.ts';
-import { decodeCheckpoint, encodeCheckpoint, restoreInfo } from '#sim/world/checkpoint.ts';
-import type { MemberCheckpoint, MemberResult, MemberWork, RestoreInfo, SyncNodeHost } from '#sim/state/node-host.ts';
+import { decodeCheckpoint, encodeCheckpoint, restoreInfo } from '#sim/simulator/checkpoint.ts';
+import type { MemberCheckpoint, MemberResult, MemberWork, RestoreInfo, SyncNodeHost } from '#sim/state/member-host.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 
 /** A call to the host under test; `fresh` disposes of it and makes a new one on empty disks. */
 export type HostCall =

@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { simTime } from '#base/brand.ts';
-import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/world/checkpoint.ts';
+import { decodeCheckpoint, encodeCheckpoint, restoreCheckpoint, takeCheckpoint } from '#sim/simulator/checkpoint.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { advanceTo } from '#sim/hosts/player.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 
 const etcdctl = (ms: number, process: string, ...words: string[]): TimedCommand => ({

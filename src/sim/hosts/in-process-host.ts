@@ -3,9 +3,9 @@
 import type { InspectQuery, MemberConfig, StartInfo, StepInput, StepOutput } from '#etcd/server/contract/step.ts';
 import { assert, assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { DiskDamage } from '#etcd/wal/disk-faults.ts';
-import type { DiskOnExit, MemberCheckpoint, RestoreInfo, SyncNodeHost } from '#sim/state/node-host.ts';
+import type { DiskOnExit, MemberCheckpoint, RestoreInfo, SyncNodeHost } from '#sim/state/member-host.ts';
 
 /** A running member: `Member` of `#etcd/server/member/member.ts`, or a toy of a test. */
 export interface MemberMachine {

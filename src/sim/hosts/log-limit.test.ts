@@ -5,7 +5,7 @@ import { membersToTrim } from '#sim/hosts/log-limit.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
 import { playLines } from '#sim/testing/play-lines.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import { runScript } from '#sim/world/script.ts';
+import { runScript } from '#sim/simulator/script.ts';
 
 const VALUE_BYTES = 4096;
 const QUIET = { programs: PROGRAMS, print: () => undefined, output: () => undefined };

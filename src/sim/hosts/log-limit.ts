@@ -3,7 +3,7 @@
  * here all of that is in memory, once for each member.
  */
 
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { Disk } from '#etcd/wal/disk.ts';
 import { folderDisk } from '#etcd/wal/folder-disk.ts';
 import { parseSnapshotName } from '#etcd/wal/segment-name.ts';

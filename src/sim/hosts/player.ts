@@ -1,8 +1,8 @@
 /** Plays a world on members that answer at once. */
 
 import type { SimTime } from '#base/brand.ts';
-import { performWork, type MemberResult, type SyncNodeHost } from '#sim/state/node-host.ts';
-import type { StepBatch, Simulator } from '#sim/world/world.ts';
+import { performWork, type MemberResult, type SyncNodeHost } from '#sim/state/member-host.ts';
+import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
 /** Called after each instant; whatever looks on (checkers, conditions) may not change the world. */
 export type AfterStep = (instant: StepBatch) => void;

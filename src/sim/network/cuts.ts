@@ -3,12 +3,12 @@
  * messages is in sending.ts.
  */
 
-import type { SimCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
 import { settleLinks } from '#sim/network/sending.ts';
 import { settingText } from '#sim/run/setting-text.ts';
 import { resolveTargets, type Target } from '#sim/state/names.ts';
 import { ok, problem, type Plan } from '#sim/state/plan.ts';
-import { actorName, nowOf, type SimState } from '#sim/state/world-core.ts';
+import { actorName, nowOf, type SimState } from '#sim/state/sim-state.ts';
 
 const actorOf = (t: Target): number => (t.type === 'member' ? t.slot.actor : t.client.actor);
 

@@ -2,11 +2,11 @@
  * Faults on a single Raft message in flight, named by the event that sent it, and what its receiver is to do with it.
  */
 
-import type { SimCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
 import type { EventId } from '#base/brand.ts';
-import type { ScheduledEvent, SimEvent, InFlightMessage } from '#sim/state/agenda.ts';
+import type { ScheduledEvent, SimEvent, InFlightMessage } from '#sim/state/event-queue.ts';
 import { toGrid } from '#sim/state/links.ts';
-import { nowOf, type SimState } from '#sim/state/world-core.ts';
+import { nowOf, type SimState } from '#sim/state/sim-state.ts';
 
 type PeerItem = Extract<SimEvent, { readonly type: 'peer' }>;
 

@@ -10,9 +10,9 @@ import { NO_HANDSHAKE, shakeHands } from '#base/tls/handshake.ts';
 import { goProblem, goText } from '#base/tls/verify.ts';
 import { complain, libraryOf, peerPort, secondsAt, serverAt, type Complaint } from '#sim/network/secure.ts';
 import { hostOf } from '#sim/state/endpoint.ts';
-import type { InFlightMessage } from '#sim/state/agenda.ts';
-import { worldTime, type SimMember } from '#sim/state/slot.ts';
-import { simMemberOf, type SimState } from '#sim/state/world-core.ts';
+import type { InFlightMessage } from '#sim/state/event-queue.ts';
+import { worldTime, type SimMember } from '#sim/state/sim-member.ts';
+import { simMemberOf, type SimState } from '#sim/state/sim-state.ts';
 
 /** Where all members live. */
 const HERE = '127.0.0.1';

@@ -5,9 +5,9 @@
 
 import type { EventId } from '#base/brand.ts';
 import type { Link } from '#sim/state/links.ts';
-import { worldTime, type SimMember } from '#sim/state/slot.ts';
-import { isRunning, type SimState } from '#sim/state/world-core.ts';
-import type { CallItem } from '#sim/state/agenda.ts';
+import { worldTime, type SimMember } from '#sim/state/sim-member.ts';
+import { isRunning, type SimState } from '#sim/state/sim-state.ts';
+import type { CallItem } from '#sim/state/event-queue.ts';
 
 /** rafthttp's pause between two looks, µs. */
 const PAUSE_MICROS = 30_000_000;

@@ -6,11 +6,11 @@
 
 import { KVService, LeaseService } from '#etcd/api/rpc.ts';
 import { millis, type EventId } from '#base/brand.ts';
-import type { SimEvent } from '#sim/state/agenda.ts';
+import type { SimEvent } from '#sim/state/event-queue.ts';
 import type { Call, ClientActor } from '#sim/state/client.ts';
 import { toGrid } from '#sim/state/links.ts';
 import { sendCallItem } from '#sim/network/sending.ts';
-import { nowOf, routeTo, type SimState } from '#sim/state/world-core.ts';
+import { nowOf, routeTo, type SimState } from '#sim/state/sim-state.ts';
 
 /** How long it waits before it sends again. */
 const PAUSE_MICROS = millis(100);

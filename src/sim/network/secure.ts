@@ -9,16 +9,16 @@ import { HOME, resolvePath } from '#terminal/file-request.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import { isFrom } from '#base/profile.ts';
-import type { Serializable } from '#base/plain.ts';
+import { isFrom } from '#base/etcd-version.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { Certificate } from '#base/tls/certificate.ts';
 import { readAuthorities, readPair, type Loaded } from '#base/tls/files.ts';
 import { AT_TLS_PORT, atPlainPort, NO_HANDSHAKE, shakeHands, type ConnectionFailure, type TlsServer } from '#base/tls/handshake.ts';
 import { isAddress, selfSigned } from '#base/tls/issue.ts';
 import { hostOf, memberAt, urlAt } from '#sim/state/endpoint.ts';
 import type { Files } from '#sim/state/files.ts';
-import type { MemberClock, SimMember } from '#sim/state/slot.ts';
-import { isRunning, type SimState } from '#sim/state/world-core.ts';
+import type { MemberClock, SimMember } from '#sim/state/sim-member.ts';
+import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 
 /** Which of its two ports. */
 export type PortKind = 'client' | 'peer';

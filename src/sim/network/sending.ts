@@ -8,10 +8,10 @@ import type { OutMessage, Reply } from '#etcd/server/contract/step.ts';
 import { millis, type EventId, type NodeId } from '#base/brand.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
 import { peerComplaints, refusePeers } from '#sim/network/peer-tls.ts';
-import type { SimEvent, CallItem, InFlightMessage, Loss } from '#sim/state/agenda.ts';
+import type { SimEvent, CallItem, InFlightMessage, Loss } from '#sim/state/event-queue.ts';
 import { HELD_MAX, drawLatency, isClient, sendMicros, toGrid, type Link } from '#sim/state/links.ts';
-import type { SimMember } from '#sim/state/slot.ts';
-import { isRunning, nowOf, routeTo, simMemberOf, type SimState } from '#sim/state/world-core.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import { isRunning, nowOf, routeTo, simMemberOf, type SimState } from '#sim/state/sim-state.ts';
 
 const CUT_AT = 0.5;
 /** A lost TCP segment is sent again after this long (Linux's least retransmission timeout). */

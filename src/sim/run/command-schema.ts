@@ -6,10 +6,10 @@
 
 import * as v from 'valibot';
 
-import { DECISIONS, takesIndex } from '#base/decision.ts';
-import { PROFILES } from '#base/profile.ts';
+import { DECISIONS, takesIndex } from '#base/manual-action.ts';
+import { PROFILES } from '#base/etcd-version.ts';
 import { DATA_FILE } from '#terminal/play/play-faults.ts';
-import type { SimCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
 import { launchChangesSchema, launchFlagsSchema } from '#sim/run/launch-schema.ts';
 import { latencySchema } from '#sim/run/options.ts';
 

@@ -1,5 +1,5 @@
 import { timeText } from '#terminal/text/time-text.ts';
-import type { LatencyRange } from '#terminal/world-command.ts';
+import type { LatencyRange } from '#terminal/sim-command.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 
 /** The `play new` that begins a run: what differs from the profile's defaults is said. */

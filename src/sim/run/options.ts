@@ -7,9 +7,9 @@ import * as v from 'valibot';
 
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
-import type { LatencyRange, RunOptionsInput } from '#terminal/world-command.ts';
+import type { LatencyRange, RunOptionsInput } from '#terminal/sim-command.ts';
 import { MICROS_PER_SECOND, millis } from '#base/brand.ts';
-import { DEFAULT_PROFILE, isFrom, profileOf, PROFILES, type EtcdVersion } from '#base/profile.ts';
+import { DEFAULT_PROFILE, isFrom, profileOf, PROFILES, type EtcdVersion } from '#base/etcd-version.ts';
 
 export interface RunOptions {
   readonly profile: EtcdVersion;
@@ -37,7 +37,7 @@ export interface RunOptions {
   readonly newerGateway?: true;
   /**
    * The client port that the first member advertises inside the simulation (2379 by default, which it always listens
-   * on too). Each further member's port is 100 higher. The host's ports are separate: see `sim/outside/places.ts`.
+   * on too). Each further member's port is 100 higher. The host's ports are separate: see `sim/external-clients/places.ts`.
    */
   readonly clientPort?: number;
   /** One way between two members. */

@@ -2,7 +2,7 @@
  * Settings of a fault as they stand in the trace: `name=value`, blanks between, in the order in which they were given.
  */
 
-import type { LatencyRange } from '#terminal/world-command.ts';
+import type { LatencyRange } from '#terminal/sim-command.ts';
 
 type Setting = LatencyRange | number | boolean | string | undefined;
 

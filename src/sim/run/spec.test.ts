@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 
 import { parsePlay } from '#terminal/play/play-command.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
-import { encodePlain, type Serializable } from '#base/plain.ts';
+import { encodePlain, type Serializable } from '#base/serializable.ts';
 import { defaultRunOptions, memberConfigs, optionsFromInput } from '#sim/run/options.ts';
 import { decodeRunSpec, encodeRunSpec, newRunSpec, validateRunSpec, type RunSpec } from '#sim/run/spec.ts';
 

@@ -6,11 +6,11 @@
 
 import * as v from 'valibot';
 
-import type { SimCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
 import { equalBytes, type Bytes } from '#base/bytes.ts';
 import { DecodeError } from '#base/codec.ts';
-import { asPlain, decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/plain.ts';
-import { profileOf } from '#base/profile.ts';
+import { asPlain, decodePlain, encodePlain, isPlainRecord, type Serializable } from '#base/serializable.ts';
+import { profileOf } from '#base/etcd-version.ts';
 import { simCommandSchema } from '#sim/run/command-schema.ts';
 import { ENGINE_VERSION } from '#sim/run/engine-version.ts';
 import { defaultRunOptions, runOptionsSchema, type RunOptions } from '#sim/run/options.ts';

@@ -5,7 +5,7 @@
 
 import { base64 } from '#base/text/base64.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { PROFILES } from '#base/profile.ts';
+import { PROFILES } from '#base/etcd-version.ts';
 
 /** Of one transaction: fewer than etcd allows (128), and far below what a request may have. */
 const PUTS_MAX = 100;

@@ -1,9 +1,9 @@
 /** Plays a scenario on members that answer at once. */
 
-import { performWork, type SyncNodeHost } from '#sim/state/node-host.ts';
+import { performWork, type SyncNodeHost } from '#sim/state/member-host.ts';
 import { playScenario, type ScenarioEnd, type ScenarioSetup } from '#sim/scenario/scenario.ts';
-import type { DriverRequest, DriverResponse } from '#sim/hosts/demands.ts';
-import type { StepBatch, Simulator } from '#sim/world/world.ts';
+import type { DriverRequest, DriverResponse } from '#sim/hosts/driver-requests.ts';
+import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
 
 /** Looks on while a scenario is played. */
 export interface ScenarioWatcher {

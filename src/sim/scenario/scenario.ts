@@ -1,12 +1,12 @@
 /**
- * Plays a scenario file line by line, as a generator of demands (hosts/demands.ts). A `play` command that fails ends
+ * Plays a scenario file line by line, as a generator of demands (sim/hosts/driver-requests.ts). A `play` command that fails ends
  * the run unless an expectation follows it; programs may fail as they like.
  */
 
 import { parseScenarioLine, type ScenarioBody } from '#terminal/scenario-line.ts';
 import type { ProgramRegistry } from '#terminal/program.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
-import type { RunOptionsInput } from '#terminal/world-command.ts';
+import type { RunOptionsInput } from '#terminal/sim-command.ts';
 import { simTime } from '#base/brand.ts';
 import { concatBytes, fromUtf8, type Bytes } from '#base/bytes.ts';
 import type { PossibleState } from '#sim/shell/play-line.ts';
@@ -16,13 +16,13 @@ import { newRunSpec, type RunSpec } from '#sim/run/spec.ts';
 import { LINES_MAX } from '#sim/run/scenario-limits.ts';
 import { isWaitingForCondition, type ScenarioProgress } from '#sim/scenario/progress.ts';
 import { ShellSession, type Run } from '#sim/shell/session.ts';
-import { playBefore, playNext, type Steps, type DriverResponse } from '#sim/hosts/demands.ts';
+import { playBefore, playNext, type Steps, type DriverResponse } from '#sim/hosts/driver-requests.ts';
 import { parsePlay } from '#terminal/play/play-command.ts';
 import { lastLineOfCommand, parseShell } from '#terminal/shell/parse.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import type { TraceSink } from '#sim/state/trace-log.ts';
-import type { SimListener } from '#sim/state/world-core.ts';
-import { Simulator, type Endless } from '#sim/world/world.ts';
+import type { SimListener } from '#sim/state/sim-state.ts';
+import { Simulator, type Endless } from '#sim/simulator/simulator.ts';
 
 /** Where and why a scenario failed. `line` counts from 1. */
 export interface ScenarioFailure {

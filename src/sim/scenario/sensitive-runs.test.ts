@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { sensitiveContent, SensitiveContent } from '#base/files/sensitive-content.ts';
 import { utf8 } from '#base/bytes.ts';
-import { externalLine, type ExternalInput } from '#sim/outside/input.ts';
-import { EXTERNAL_PROGRAM } from '#sim/outside/program.ts';
+import { externalLine, type ExternalInput } from '#sim/external-clients/input.ts';
+import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
 import { copiedKeys } from '#sim/scenario/copied-keys.ts';
 import { loadScenario } from '#sim/scenario/load.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';

@@ -2,7 +2,7 @@
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import { resolveTargets } from '#sim/state/names.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Of a command: its words, the member's name if one stands before it, and its environment. */
 interface PlacedCommand {

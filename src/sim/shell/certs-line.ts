@@ -4,7 +4,7 @@
  */
 
 import type { FileAnswer, PlainFileRequest } from '#terminal/file-request.ts';
-import type { CertsSettings } from '#terminal/world-command.ts';
+import type { CertsSettings } from '#terminal/sim-command.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';

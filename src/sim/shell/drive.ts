@@ -1,11 +1,11 @@
 /** Plays a world for a shell: looks what it waits for, plays instants until something of it has come, and answers. */
 
 import { simTime } from '#base/brand.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
-import { COMMAND_MICROS_MAX, holds, passTo, playNext, type Steps } from '#sim/hosts/demands.ts';
+import { COMMAND_MICROS_MAX, holds, passTo, playNext, type Steps } from '#sim/hosts/driver-requests.ts';
 import type { ShellSession } from '#sim/shell/session.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /**
  * What a wait is answered with, or undefined while it has to wait. `played` says that an instant was since it began.

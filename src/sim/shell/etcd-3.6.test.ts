@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const COLUMNS = 200;
 const lab36 = (nodes = 1): ShellFixture => {

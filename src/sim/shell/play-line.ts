@@ -5,7 +5,7 @@ import type { PlayContext } from '#terminal/play/play-nodes.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import type { LoadSettings } from '#terminal/load-settings.ts';
 import type { Word } from '#terminal/text/lexer.ts';
-import type { BreakAction, CertsSettings, SimCommand } from '#terminal/world-command.ts';
+import type { BreakAction, CertsSettings, SimCommand } from '#terminal/sim-command.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
@@ -14,13 +14,13 @@ import type { FileAnswer, PlainFileRequest } from '#terminal/file-request.ts';
 import { makeCerts } from '#sim/shell/certs-line.ts';
 import { whyUnreadable } from '#sim/run/scenario-limits.ts';
 import { sensitiveContent, sensitiveWarning } from '#base/files/sensitive-content.ts';
-import { runScript } from '#sim/world/script.ts';
+import { runScript } from '#sim/simulator/script.ts';
 import { Condition } from '#sim/conditions/condition.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import type { BreakAnswer, JobWait } from '#sim/conditions/waits.ts';
 import { loadCommands } from '#sim/traffic/load-commands.ts';
 import { statusText } from '#sim/shell/status-text.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** What is said of a file. */
 export interface PossibleState {

@@ -5,7 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const scripts = readFileSync(new URL('./testdata/runbooks.txt', import.meta.url), 'utf8')
   .split(/^=== /m)

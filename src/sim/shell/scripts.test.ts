@@ -1,7 +1,7 @@
 /** Lines of scripts and runbooks as people write them, with what a shell beside a real etcd does. */
 
 import { describe, expect, it } from 'vitest';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const lab = new ShellFixture({ nodes: 3 });
 

@@ -6,13 +6,13 @@
 import { base64 } from '#base/text/base64.ts';
 import { HOME, resolvePath, type FileAnswer, type FolderEntry, type PlainFileRequest } from '#terminal/file-request.ts';
 import type { Task } from '#terminal/shell/task.ts';
-import type { SimCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
 import { concatBytes, equalBytes, fromUtf8, utf8 } from '#base/bytes.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { directoriesUnder, MEMBER_FOLDER, memberPath, missingFolder } from '#sim/files/member-files.ts';
 import { memberFoldersIn } from '#sim/files/member-listing.ts';
-import { isRunning } from '#sim/state/world-core.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import { isRunning } from '#sim/state/sim-state.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 import { movableOwner } from '#sim/files/move-directory.ts';
 import { isRemovable, touchesMember } from '#sim/files/process-files.ts';
 import { contentOf, listIn, readIn, type Place } from '#sim/shell/server/data-directory.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 /** One cluster for all lines of a group: each leaves nothing that another would see. */
 const lab = new ShellFixture({ nodes: 3 });

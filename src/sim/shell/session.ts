@@ -15,7 +15,7 @@ import { BROKEN_PIPE, writeTo, type Sink, type Streams } from '#terminal/shell/s
 import { Interrupted, Scheduler, type HostWait, type Task, type TaskGroup, type TaskHandle } from '#terminal/shell/task.ts';
 import { bytesOfText, EMPTY_BYTES, textOfBytes, type Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { endpointFirst } from '#sim/shell/at-node.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { absolute } from '#sim/files/process-files.ts';
@@ -25,7 +25,7 @@ import { ServerJobs } from '#sim/shell/server/server-jobs.ts';
 import { sessionFile } from '#sim/shell/session-files.ts';
 import { readsAtOnce, readsInput } from '#sim/shell/standard-input.ts';
 import { newestRelease } from '#sim/state/releases.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 import { FileDates } from '#terminal/shell/file-dates.ts';
 
 const NOT_STARTED = 126;

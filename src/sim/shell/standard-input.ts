@@ -3,7 +3,7 @@
 import { simTime } from '#base/brand.ts';
 import type { ProgramStart } from '#terminal/program.ts';
 import { newestRelease } from '#sim/state/releases.ts';
-import type { SimState } from '#sim/state/world-core.ts';
+import type { SimState } from '#sim/state/sim-state.ts';
 
 /** Whether a process waits for its standard input now. */
 export function readsInput(core: SimState, name: string): boolean {

@@ -1,9 +1,9 @@
 /** What `play status` prints: one line a member, the time, and one line for each fault in force. */
 
-import { activeFaults } from '#sim/faults/in-force.ts';
-import type { SimMember } from '#sim/state/slot.ts';
+import { activeFaults } from '#sim/faults/active-faults.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** A table with a header, columns aligned, newline at the end. */
 export function statusText(sim: Simulator): string {

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { ProgramEvent } from '#terminal/program.ts';
 import { simTime } from '#base/brand.ts';
 import { utf8 } from '#base/bytes.ts';
-import { asPlain } from '#base/plain.ts';
+import { asPlain } from '#base/serializable.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 
 /** What a script does after its sleep, if the first release stored it with one file written. */

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { SHELL_COMMANDS, TOOLS } from '#terminal/shell/commands/command-table.ts';
 import { CONTAINER_COMMANDS } from '#terminal/shell/commands/containers.ts';
 import { EXPLAINED } from '#terminal/shell/commands/explained.ts';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const lab = new ShellFixture();
 const prints = (line: string, stdout: string): void => expect(lab.line(line)).toMatchObject({ stdout, stderr: '' });

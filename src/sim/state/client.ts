@@ -3,13 +3,13 @@
  * calls.
  */
 
-import type { RetryPolicy } from '#terminal/world-command.ts';
-import type { MemberClock } from '#sim/state/slot.ts';
+import type { RetryPolicy } from '#terminal/sim-command.ts';
+import type { MemberClock } from '#sim/state/sim-member.ts';
 import type { Connection, ProgramEffect, ProgramEvent } from '#terminal/program.ts';
 import type { EventId } from '#base/brand.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
-import type { SimEvent, CallItem } from '#sim/state/agenda.ts';
+import type { SimEvent, CallItem } from '#sim/state/event-queue.ts';
 
 /** A call that is not over. `opening` until it reached the member. */
 export interface Call {

@@ -5,10 +5,10 @@
  * another.
  */
 
-import type { LatencyRange, LinkSettings } from '#terminal/world-command.ts';
+import type { LatencyRange, LinkSettings } from '#terminal/sim-command.ts';
 import { MICROS_PER_SECOND } from '#base/brand.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
-import type { SimEvent } from '#sim/state/agenda.ts';
+import type { SimEvent } from '#sim/state/event-queue.ts';
 
 /** Actors from here on are clients; members are numbered from 1. */
 export const FIRST_CLIENT = 1000;

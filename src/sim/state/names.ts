@@ -3,10 +3,10 @@
  * those that exist.
  */
 
-import type { NodeRef } from '#terminal/world-command.ts';
+import type { NodeRef } from '#terminal/sim-command.ts';
 import type { ClientActor } from '#sim/state/client.ts';
-import type { SimMember } from '#sim/state/slot.ts';
-import { findClient, type SimState } from '#sim/state/world-core.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import { findClient, type SimState } from '#sim/state/sim-state.ts';
 
 export type Target = { readonly type: 'member'; readonly slot: SimMember } | { readonly type: 'client'; readonly client: ClientActor };
 

@@ -1,8 +1,8 @@
 /** Which releases of etcd a cluster's members run: all one, but while it is upgraded or taken back. */
 
-import { PROFILES, type EtcdVersion } from '#base/profile.ts';
+import { PROFILES, type EtcdVersion } from '#base/etcd-version.ts';
 import type { RunOptions } from '#sim/run/options.ts';
-import type { SimMember } from '#sim/state/slot.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 
 interface Members {
   readonly options: RunOptions;

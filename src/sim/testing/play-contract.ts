@@ -1,7 +1,7 @@
 /** Plays a case of the hosts' contract on a host that answers at once. */
 
 import type { HostAnswer, HostCall } from '#sim/hosts/contract.ts';
-import { performWork, type SyncNodeHost } from '#sim/state/node-host.ts';
+import { performWork, type SyncNodeHost } from '#sim/state/member-host.ts';
 
 /** @throws AssertionError if the contract is broken */
 export function playContract(play: () => Generator<HostCall, void, HostAnswer>, makeHost: () => SyncNodeHost): void {

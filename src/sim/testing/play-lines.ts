@@ -4,7 +4,7 @@ import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
 import { playScenarioSync } from '#sim/scenario/driver.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 
 export interface PlayedLines {

@@ -16,7 +16,7 @@ import type {
 } from '#etcd/server/contract/step.ts';
 import { NO_NODE, nodeId, simTime, type SimTime } from '#base/brand.ts';
 import { fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
 import type { MemberKind, MemberMachine } from '#sim/hosts/in-process-host.ts';
 

@@ -2,11 +2,11 @@
 
 import { endpointOf } from '#base/text/member-urls.ts';
 import { LOAD_CLIENT, LOAD_PROGRAM, loadArgv, type LoadSettings } from '#terminal/load-settings.ts';
-import type { SimCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
 import type { Process } from '#sim/state/client.ts';
 import type { LoadState } from '#sim/traffic/load-program.ts';
-import { findClient, type SimState } from '#sim/state/world-core.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import { findClient, type SimState } from '#sim/state/sim-state.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** The load's processes, in the order of their start. */
 export function loadProcesses(core: SimState): readonly Process[] {

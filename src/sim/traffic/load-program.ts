@@ -20,7 +20,7 @@ import { KVService, LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import { argvFlag, LOAD_DEFAULTS, parseMix, type LoadKind, type LoadMix } from '#terminal/load-settings.ts';
 import type { CallEvent, Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
-import { asPlain } from '#base/plain.ts';
+import { asPlain } from '#base/serializable.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import { ended, freshStats, rolled, underWay, type LoadStats, type LoadRequestStatus } from '#sim/traffic/load-stats.ts';
 

@@ -3,7 +3,7 @@
 import type { ProgramRegistry } from '#terminal/program.ts';
 import { PROGRAMS as CONTROL_PROGRAMS } from '#terminal/programs.ts';
 import { LOAD_PROGRAM } from '#terminal/load-settings.ts';
-import { EXTERNAL_PROGRAM, externalProgram } from '#sim/outside/program.ts';
+import { EXTERNAL_PROGRAM, externalProgram } from '#sim/external-clients/program.ts';
 import { loadProgram } from '#sim/traffic/load-program.ts';
 import { trafficProgram } from '#sim/traffic/traffic-program.ts';
 import { v2TrafficProgram } from '#sim/traffic/v2-traffic-program.ts';

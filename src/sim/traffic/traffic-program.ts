@@ -11,7 +11,7 @@ import { KVService, LeaseService } from '#etcd/api/rpc.ts';
 import type { CallEvent, Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
-import { asPlain } from '#base/plain.ts';
+import { asPlain } from '#base/serializable.ts';
 import { createPrng, restorePrng } from '#base/prng.ts';
 import { drawCall, type TrafficMemory } from '#sim/traffic/traffic-mix.ts';
 

@@ -7,7 +7,7 @@
 import type { CallEvent, Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
-import { asPlain } from '#base/plain.ts';
+import { asPlain } from '#base/serializable.ts';
 import { createPrng, restorePrng, type Prng } from '#base/prng.ts';
 import { programFlag } from '#sim/traffic/traffic-program.ts';
 

@@ -11,7 +11,7 @@ import { WatchService } from '#etcd/api/rpc.ts';
 import type { CallEvent, Program, ProgramEffect, ProgramStep } from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
-import { asPlain } from '#base/plain.ts';
+import { asPlain } from '#base/serializable.ts';
 import { programFlag } from '#sim/traffic/traffic-program.ts';
 
 /** Plain data. */

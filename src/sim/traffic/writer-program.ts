@@ -11,7 +11,7 @@ import { KVService } from '#etcd/api/rpc.ts';
 import type { CallEvent, Program, ProgramEffect, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { millis } from '#base/brand.ts';
 import { utf8, type Bytes } from '#base/bytes.ts';
-import { asPlain } from '#base/plain.ts';
+import { asPlain } from '#base/serializable.ts';
 
 interface Settings {
   readonly endpoints: readonly string[];

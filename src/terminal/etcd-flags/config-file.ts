@@ -11,7 +11,7 @@ import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
 import { kindOf, type FlagKind } from '#terminal/etcd-flags/flag-table.ts';
 import { valueProblem, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
 import { TLS_KEYS, TLS_SECTIONS } from '#terminal/etcd-flags/tls-flags.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 
 /** Longest file, characters. */

@@ -2,7 +2,7 @@
 
 import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
 import type { FlagValues } from '#terminal/etcd-flags/flag-values.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 
 /** Another cluster in which the members register: by its v2 API, where the token is a URL, or by v3 at `endpoints`. */
 export interface Registry {

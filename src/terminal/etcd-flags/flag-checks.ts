@@ -5,7 +5,7 @@ import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
 import { parseDuration } from '#terminal/text/duration.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 
 const CHECKPOINT = 'experimental-enable-lease-checkpoint';
 const PERSIST = 'experimental-enable-lease-checkpoint-persist';

@@ -3,7 +3,7 @@
  * member.
  */
 
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 
 /** How Go's flag package and etcd's own flag types read a value. */
 export type FlagKind = 'string' | 'bool' | 'uint' | 'int' | 'duration' | 'urls' | 'cluster-state' | 'ignored';

@@ -8,7 +8,7 @@ import { parseDuration } from '#terminal/text/duration.ts';
 import { urlProblem } from '#base/text/member-urls.ts';
 import { ServerProblem } from '#terminal/etcd-flags/failure.ts';
 import { flagNames, kindOf } from '#terminal/etcd-flags/flag-table.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 import { parseBool } from '#base/text/go-bool.ts';
 
 /** Values by flag name, and the names in the order that they were given. */

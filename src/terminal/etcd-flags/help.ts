@@ -1,6 +1,6 @@
 /** What `etcd --help` says. */
 
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 import { flagNames, isIdle, kindOf, type FlagKind } from '#terminal/etcd-flags/flag-table.ts';
 
 /** Shown after a command line that cannot be read, on stderr. */

@@ -8,8 +8,8 @@ import { readCommandLine, variableOf, withEnvironment, type FlagValues } from '#
 import { fromNewer } from '#terminal/etcd-flags/flags-3.6.ts';
 import { launchFlags } from '#terminal/etcd-flags/launch-flags.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { isFrom } from '#base/profile.ts';
-import type { Serializable } from '#base/plain.ts';
+import { isFrom } from '#base/etcd-version.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { discoveryOf, type Discovery } from '#terminal/etcd-flags/discovery-flags.ts';
 import { checkFlags } from '#terminal/etcd-flags/flag-checks.ts';
 import { forwardedNotes, toleratedErrors, toleratedNote } from '#terminal/etcd-flags/tolerated.ts';

@@ -5,7 +5,7 @@
 
 import type { LaunchFlags } from '#terminal/launch.ts';
 import { isTrue, type FlagValues } from '#terminal/etcd-flags/flag-values.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
 

@@ -2,7 +2,7 @@
 
 import { fromUtf8 } from '#base/bytes.ts';
 import { encodeUriBytes } from '#base/text/byte-escapes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import {
   enterPhase,
   exit,

@@ -1,7 +1,7 @@
 /** watch and exec-watch of etcdctl for v2. One long poll at a time, each from the index after the last event. */
 
 import { childError } from '#terminal/etcdctl/connection/child-end.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import {
   enterPhase,
   exit,

@@ -3,7 +3,7 @@
  * it.
  */
 
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { parseFlags, type FlagSpec, type FlagValue } from '#terminal/etcdctl/flags.ts';
 import type { Script, ScriptContext } from '#terminal/etcdctl/script.ts';
 

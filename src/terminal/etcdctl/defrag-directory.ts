@@ -6,7 +6,7 @@
 import { file } from '#terminal/etcdctl/file-ask.ts';
 import type { FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { exit, Exit, flagString, stop, type Script, type ScriptContext, fail } from '#terminal/etcdctl/script.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 
 export const DATA_DIR: FlagSpec = {
   name: 'data-dir',

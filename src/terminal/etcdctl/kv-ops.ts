@@ -3,7 +3,7 @@
  */
 
 import { bytesOfText, type Bytes } from '#base/bytes.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 import { DeleteRangeRequest, PutRequest, RangeRequest, RangeRequest_SortOrder, RangeRequest_SortTarget } from '#etcd/api/gen/rpc.ts';
 import { parseGoInt, type FlagSpec, type FlagValue } from '#terminal/etcdctl/flags.ts';
 import { Exit, fail } from '#terminal/etcdctl/script.ts';

@@ -3,7 +3,7 @@
  * stop it.
  */
 
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 import type { Flags } from '#terminal/etcdctl/kv-ops.ts';
 import { stop, type IoResult, type IoRequest, type ScriptContext } from '#terminal/etcdctl/script.ts';
 

@@ -6,7 +6,7 @@
 import { assert } from '#base/assert.ts';
 import type { SimTime } from '#base/brand.ts';
 import { bytesOfText, concatBytes, EMPTY_BYTES } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { ProgramEffect, ProgramEvent, ProgramStep } from '#terminal/program.ts';
 import type { Phase } from '#terminal/etcdctl/command.ts';
 import { takeAnswer } from '#terminal/etcdctl/connection/take-answer.ts';

@@ -6,7 +6,7 @@
  */
 
 import type { Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { codeName, type ApiError } from '#etcd/api/errors.ts';
 import type { Method } from '#etcd/api/rpc.ts';
 import type { FileAnswer, FileRequest } from '#terminal/file-request.ts';

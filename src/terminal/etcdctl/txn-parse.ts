@@ -1,7 +1,7 @@
 /** The lines of a transaction: comparisons such as `version("k") > "3"`, and get, put and del with their flags. */
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 import { Compare, Compare_CompareResult, Compare_CompareTarget, type RequestOp } from '#etcd/api/gen/rpc.ts';
 import { parseFlags, parseGoInt, type FlagSpec } from '#terminal/etcdctl/flags.ts';
 import { lineWords, scanQuoted } from '#terminal/etcdctl/go-scan.ts';

@@ -1,7 +1,7 @@
 /** etcdutl as a program of the world: what is done to a stopped member's files. It came with etcd 3.5. */
 
 import { bytesOfText } from '#base/bytes.ts';
-import { DEFAULT_PROFILE, isFrom, profileOf, releaseOf, type EtcdVersion, type Release } from '#base/profile.ts';
+import { DEFAULT_PROFILE, isFrom, profileOf, releaseOf, type EtcdVersion, type Release } from '#base/etcd-version.ts';
 import type { Program, ProgramStart, ProgramStep } from '#terminal/program.ts';
 import { collectPhases, resolve, type Command, type Phase } from '#terminal/etcdctl/command.ts';
 import { completionCommand } from '#terminal/etcdctl/commands/completion.ts';

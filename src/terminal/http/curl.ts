@@ -1,7 +1,7 @@
 /** curl, as far as etcd's documentation and tutorials use it. */
 
 import { bytesOfText, concatBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { FileAnswer } from '#terminal/file-request.ts';
 import type { ConnectionFailure } from '#base/tls/handshake.ts';
 import type { CallEvent, Connection, Program, ProgramEffect, ProgramEvent, ProgramStart, ProgramStep } from '#terminal/program.ts';

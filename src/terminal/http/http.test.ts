@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import { decodePlain, encodePlain } from '#base/plain.ts';
+import { decodePlain, encodePlain } from '#base/serializable.ts';
 import { percentEncode, parseUrl } from '#terminal/http/url.ts';
 import { PROGRAMS } from '#terminal/programs.ts';
 import type { CallEvent, Program, ProgramEffect, ProgramEvent } from '#terminal/program.ts';

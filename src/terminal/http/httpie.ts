@@ -3,7 +3,7 @@
 import { base64 } from '#base/text/base64.ts';
 import { scanJson, type JsonNode } from '#etcd/api/json/scan.ts';
 import { concatBytes, EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { FileAnswer } from '#terminal/file-request.ts';
 import { contentOf, curlOffer, fileQuestions, roleOf, type CertificateOptions, type CurlFiles } from '#terminal/http/curl-tls.ts';
 import type { Program, ProgramEffect, ProgramEvent, ProgramStart, ProgramStep } from '#terminal/program.ts';

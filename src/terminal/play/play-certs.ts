@@ -4,7 +4,7 @@ import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import { flagBoolean, flagNumber, flagText, type FlagKind, type PlayWords } from '#terminal/play/play-flags.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
-import type { PlayCommand } from '#terminal/world-command.ts';
+import type { PlayCommand } from '#terminal/sim-command.ts';
 
 export const CERTS_FLAGS: Readonly<Record<string, FlagKind>> = { dir: 'text', ca: 'text', hosts: 'text', days: 'count', expired: 'switch' };
 

@@ -1,7 +1,7 @@
 /** Reads the `play …` commands: what is done to the world, or to the session that plays it. */
 
 import { goQuote } from '#base/text/go-quote.ts';
-import { DEFAULT_PROFILE, isFrom, PROFILE_CHOICE, profileOf } from '#base/profile.ts';
+import { DEFAULT_PROFILE, isFrom, PROFILE_CHOICE, profileOf } from '#base/etcd-version.ts';
 import { parseMicros } from '#terminal/text/duration.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
@@ -24,7 +24,7 @@ import { readStart, START_FLAGS } from '#terminal/play/play-start.ts';
 import { readTraffic, TRAFFIC_FLAGS } from '#terminal/play/play-traffic.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
-import type { BreakAction, PlayCommand, RunOptionsInput } from '#terminal/world-command.ts';
+import type { BreakAction, PlayCommand, RunOptionsInput } from '#terminal/sim-command.ts';
 
 export type PlayResult = { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem;
 

@@ -3,14 +3,14 @@
  * messages, and what a member does with one.
  */
 
-import { DECISIONS, takesIndex } from '#base/decision.ts';
+import { DECISIONS, takesIndex } from '#base/manual-action.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { PROFILE_CHOICE, profileOf, profileOfVersion } from '#base/profile.ts';
+import { PROFILE_CHOICE, profileOf, profileOfVersion } from '#base/etcd-version.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 import { defined, flagBoolean, flagNumber, flagRange, flagText, type FlagKind, type PlayWords } from '#terminal/play/play-flags.ts';
 import { checkNode, readNodes, ROLES, type PlayContext } from '#terminal/play/play-nodes.ts';
-import type { DiskSettings, LinkSettings, NodeRef, PlayCommand, SimCommand } from '#terminal/world-command.ts';
+import type { DiskSettings, LinkSettings, NodeRef, PlayCommand, SimCommand } from '#terminal/sim-command.ts';
 
 type FaultResult = { readonly type: 'ok'; readonly command: PlayCommand } | SyntaxProblem;
 type Reader = (split: PlayWords, head: Word, context: PlayContext | undefined) => FaultResult;

@@ -3,7 +3,7 @@
 import { parseJump, parseLatency, parseMicros } from '#terminal/text/duration.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
-import type { LatencyRange } from '#terminal/world-command.ts';
+import type { LatencyRange } from '#terminal/sim-command.ts';
 
 /**
  * How the value of a flag reads. `switch` may stand alone (true) or as `--flag=false`, `place` alone (`random`) or as

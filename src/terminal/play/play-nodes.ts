@@ -3,7 +3,7 @@
 import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
-import type { NodeRef } from '#terminal/world-command.ts';
+import type { NodeRef } from '#terminal/sim-command.ts';
 
 /** What is known of the run when the line is read. Without it, names are not checked. */
 export interface PlayContext {

@@ -6,7 +6,7 @@ import { goQuote } from '#base/text/go-quote.ts';
 import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 import { defined, flagBoolean, flagNumber, type FlagKind, type PlayWords } from '#terminal/play/play-flags.ts';
-import type { PlayCommand } from '#terminal/world-command.ts';
+import type { PlayCommand } from '#terminal/sim-command.ts';
 
 export const START_FLAGS: Readonly<Record<string, FlagKind>> = {
   'force-new-cluster': 'switch',

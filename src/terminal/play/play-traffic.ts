@@ -5,7 +5,7 @@ import type { Word } from '#terminal/text/lexer.ts';
 import type { SyntaxProblem } from '#terminal/text/syntax-problem.ts';
 import { LOAD_DEFAULTS, LOAD_KINDS, LOAD_LIMITS, parseMix } from '#terminal/load-settings.ts';
 import { flagNumber, flagText, type FlagKind, type PlayWords } from '#terminal/play/play-flags.ts';
-import type { PlayCommand } from '#terminal/world-command.ts';
+import type { PlayCommand } from '#terminal/sim-command.ts';
 
 export const TRAFFIC_FLAGS: Readonly<Record<string, FlagKind>> = {
   clients: 'count',

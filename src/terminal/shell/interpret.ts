@@ -3,7 +3,7 @@
  * beyond is added where tutorials use it.
  */
 
-import { CommandError, EndingProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
 import type { Command, CommandNode, CompoundCommand, CompoundList, ParsedScript, PipelineNode, Statement } from 'unbash';
 import { takeSignals } from '#terminal/shell/commands/traps.ts';
 import type { Word } from '#terminal/text/lexer.ts';
@@ -12,7 +12,7 @@ import type { ShellHost } from '#terminal/shell/host.ts';
 import { playWords } from '#terminal/shell/play-words.ts';
 import { jobLine, JOBS_MAX } from '#terminal/shell/jobs.ts';
 import { arithmetic, expandOne, expandPattern, expandWords, specialValue } from '#terminal/shell/words/expand.ts';
-import { printError, type ExecContext, print } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/leave.ts';
 import { matchesPattern, patternFlags } from '#terminal/shell/words/pattern.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';

@@ -1,6 +1,6 @@
 /** `for`, `while`, `until` and `select`: rounds, `break` and `continue`, and what a round costs. */
 
-import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { BreakLoop } from '#terminal/shell/leave.ts';
 import { setVariable, variable } from '#terminal/shell/state.ts';
 import { readLine } from '#terminal/shell/streams.ts';

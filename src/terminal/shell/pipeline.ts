@@ -1,7 +1,7 @@
 /** `a | b | c`. */
 
 import type { CommandNode } from 'unbash';
-import { printError, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { fork } from '#terminal/shell/state.ts';
 import type { Streams } from '#terminal/shell/streams.ts';

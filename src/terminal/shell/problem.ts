@@ -1,8 +1,8 @@
 /** How a command ends that cannot go on: what is said of it, and its exit code. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { withTraps } from '#terminal/shell/commands/traps.ts';
-import { printError, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { BreakLoop, ExitShell, ReturnFunction } from '#terminal/shell/leave.ts';
 import { WriteFailed } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';

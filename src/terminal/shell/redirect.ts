@@ -1,11 +1,11 @@
 /** Redirections: `<`, `>`, `>>`, `2>&1`, `&>`, here-documents and here-strings. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { HereDoc, Redirect, Redirection } from 'unbash';
 import { resolvePath } from '#terminal/file-request.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
 import { expandOne, expandParts, expandWords } from '#terminal/shell/words/expand.ts';
-import type { ExecContext } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { connects, specialFile } from '#terminal/shell/special-files.ts';
 import { writeTo, type OpenFile, type Sink, type Streams } from '#terminal/shell/streams.ts';

@@ -16,7 +16,7 @@ import { createState } from '#terminal/shell/state.ts';
 import { writeTo, type Sink, type Streams } from '#terminal/shell/streams.ts';
 import { Scheduler, type Task, type TaskGroup, type TaskHandle } from '#terminal/shell/task.ts';
 import { bytesOfText, EMPTY_BYTES, utf8, type Bytes } from '#base/bytes.ts';
-import { asPlain } from '#base/plain.ts';
+import { asPlain } from '#base/serializable.ts';
 import { FileDates } from '#terminal/shell/file-dates.ts';
 
 /** Events that one shell may get in its life. */

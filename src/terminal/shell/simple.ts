@@ -2,7 +2,7 @@
  * One simple command: its variables, words, redirections, and who runs it: a function, the shell itself, or a program.
  */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { Assignment, Command, Word } from 'unbash';
 import { runAlias } from '#terminal/shell/commands/aliases.ts';
 import { OwnHelp } from '#terminal/shell/commands/options.ts';
@@ -14,7 +14,7 @@ import { lex } from '#terminal/text/lexer.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import { findCommand, TOOLS } from '#terminal/shell/commands/command-table.ts';
 import { expandOne, expandWords, specialValue } from '#terminal/shell/words/expand.ts';
-import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { afterProblem } from '#terminal/shell/problem.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { openRedirects } from '#terminal/shell/redirect.ts';

@@ -1,9 +1,9 @@
 /** Files that are none of the machine's: devices, standard input by its name, and what a process substitution says. */
 
 import { isDevice, openDevice } from '#terminal/shell/words/chance.ts';
-import type { ExecContext } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 

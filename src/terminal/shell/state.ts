@@ -1,7 +1,7 @@
 /** What a shell remembers from one command to the next. */
 
 import type { Function as FunctionNode } from 'unbash';
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { HOME } from '#terminal/file-request.ts';
 import { ShellArray, VALUE_LENGTH_MAX } from '#terminal/shell/words/arrays.ts';
 import type { FileDates } from '#terminal/shell/file-dates.ts';

@@ -4,7 +4,7 @@
  * they are given, so they are as deterministic as their inputs.
  */
 
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { Pipe } from '#terminal/shell/pipe.ts';
 
 /** What a task waits for. `W` is what the host can answer: a world outside, effects of a program inside. */

@@ -5,7 +5,7 @@
 
 import { fromUtf8, utf8 } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import type { Program, ProgramEffect, ProgramEvent } from '#terminal/program.ts';
 
 export type OpenHttp = Extract<ProgramEffect, { readonly type: 'open-http' }>;

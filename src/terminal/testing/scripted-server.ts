@@ -2,7 +2,7 @@
 
 import { concatBytes, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import type { Method } from '#etcd/api/rpc.ts';
 import { fileFailure, type FileAnswer, type FileRequest } from '#terminal/file-request.ts';
 import type { ChildEvent, Program, ProgramEffect, ProgramEvent } from '#terminal/program.ts';

@@ -4,7 +4,7 @@
  */
 
 import { goQuote } from '#base/text/go-quote.ts';
-import type { LatencyRange } from '#terminal/world-command.ts';
+import type { LatencyRange } from '#terminal/sim-command.ts';
 
 /** Nanoseconds by unit. */
 const UNITS: Readonly<Record<string, number>> = { ns: 1, us: 1e3, µs: 1e3, μs: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 };

@@ -3,7 +3,7 @@
  * it.
  */
 
-import { ATTACH_PATH, type AttachAnswer, type AttachQuery } from '#protocol/attached.ts';
+import { ATTACH_PATH, type AttachAnswer, type AttachQuery } from '#protocol/remote.ts';
 
 /** @param secret of the printed address */
 export async function attachCluster(secret: string, query: AttachQuery): Promise<AttachAnswer> {

@@ -2,7 +2,7 @@
 
 import { StrictMode, type JSX } from 'react';
 import { createRoot } from 'react-dom/client';
-import type { SimController, TerminalEvent, Update } from '#protocol/conductor.ts';
+import type { SimController, TerminalEvent, Update } from '#protocol/controller.ts';
 import {
   ATTACHED_PATH,
   readWithBytes,
@@ -13,7 +13,7 @@ import {
   type LineQuery,
   type LookQuery,
   type RealCluster,
-} from '#protocol/attached.ts';
+} from '#protocol/remote.ts';
 import type { DataAnswer, DataQuery, DataSource } from '#protocol/data/data.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { createPlayground, type Playground } from '#web/store/playground.ts';

@@ -1,6 +1,6 @@
 /** The lessons of the course and their short siblings, each in a file of the site that is loaded when it is wanted. */
 
-import type { LessonFiles } from '#web/store/actions/tools.ts';
+import type { LessonFiles } from '#web/store/actions/action-context.ts';
 import { isOfCourse } from '#protocol/lesson.ts';
 
 const LOADERS = import.meta.glob<string>('../../../content/**/*.play', {

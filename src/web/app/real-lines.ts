@@ -3,8 +3,8 @@
  * somebody has seen it and agrees.
  */
 
-import type { LineAnswer, LineQuery } from '#protocol/attached.ts';
-import type { TerminalEvent } from '#protocol/conductor.ts';
+import type { LineAnswer, LineQuery } from '#protocol/remote.ts';
+import type { TerminalEvent } from '#protocol/controller.ts';
 import type { PendingConfirmations } from '#web/features/remote/ConfirmLine.tsx';
 
 /** As after Ctrl-C. */

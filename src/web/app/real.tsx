@@ -7,7 +7,7 @@ import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import { answerAbout, type Question } from '#runtime/remote/answer.ts';
 import { RealClusterReader } from '#runtime/remote/real-cluster.ts';
 import { DirectPage } from '#web/features/remote/DirectPage.tsx';
-import type { AttachAnswer, AttachQuery } from '#protocol/attached.ts';
+import type { AttachAnswer, AttachQuery } from '#protocol/remote.ts';
 import { askDirectly } from '#web/app/ask-directly.ts';
 import { openRealPage } from '#web/app/attached.tsx';
 import '#web/app/styles.ts';

@@ -6,8 +6,8 @@
 
 import { deleteDB, openDB, type DBSchema, type IDBPDatabase } from 'idb';
 
-import type { RealCluster } from '#protocol/attached.ts';
-import { SAMPLES_MAX, type SampleStore, type Sample } from '#web/features/remote/seen-tape.ts';
+import type { RealCluster } from '#protocol/remote.ts';
+import { SAMPLES_MAX, type SampleStore, type Sample } from '#web/features/remote/sample-history.ts';
 
 /**
  * Of what is stored: a change of {@link RealCluster} that a reader would stumble over takes a new number, and forgets

@@ -7,5 +7,5 @@ import '#web/shared/styles/parts.css';
 import '#web/shared/styles/drawing.css';
 import '#web/shared/styles/controls.css';
 import '#web/shared/styles/terminal.css';
-import '#web/shared/styles/room.css';
+import '#web/shared/styles/presentation-mode.css';
 import '#web/shared/styles/presenting.css';

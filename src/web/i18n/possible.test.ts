@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { drawn } from '#analysis/reachability/examples.ts';
-import { checkReachability } from '#analysis/reachability/judge.ts';
+import { checkReachability } from '#analysis/reachability/check.ts';
 import { chinesePossible } from '#web/i18n/zh-CN/learning/possible.ts';
 import { englishPossible } from '#web/i18n/en/learning/possible.ts';
 

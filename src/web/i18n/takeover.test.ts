@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 
-import type { ManualAction, DecisionName, Guarantee, OwnReason, QuestionKind } from '#base/decision.ts';
+import type { ManualAction, DecisionName, Guarantee, OwnReason, QuestionKind } from '#base/manual-action.ts';
 import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 import { chineseTakeover } from '#web/i18n/zh-CN/learning/takeover.ts';
 import { englishTakeover } from '#web/i18n/en/learning/takeover.ts';

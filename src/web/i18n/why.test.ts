@@ -1,7 +1,7 @@
 /** Both languages have a sentence for every question and every reason. */
 import { describe, expect, it } from 'vitest';
 import type { FeedItem } from '#protocol/feed.ts';
-import type { WhyFact, WhyQuestion } from '#protocol/why/why.ts';
+import type { WhyFact, WhyQuestion } from '#protocol/explain/why.ts';
 import { chineseWhy } from '#web/i18n/zh-CN/cluster/why.ts';
 import { englishWhy } from '#web/i18n/en/cluster/why.ts';
 

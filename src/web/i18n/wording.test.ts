@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { englishInspect } from '#web/i18n/en/cluster/inspect.ts';
 import { englishWhy } from '#web/i18n/en/cluster/why.ts';
 import { english } from '#web/i18n/en/messages.ts';
-import { phraseText } from '#web/i18n/phrase.ts';
-import type { ClusterSummary } from '#web/i18n/situation.ts';
+import { phraseText } from '#web/i18n/rich-text.ts';
+import type { ClusterSummary } from '#web/i18n/cluster-summary.ts';
 
 const CALM: ClusterSummary = {
   headline: { type: 'booting' },

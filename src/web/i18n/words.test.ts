@@ -1,16 +1,16 @@
 /** Both languages say everything, and say something. */
 import { describe, expect, it } from 'vitest';
 import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
-import type { Notice } from '#protocol/conductor.ts';
+import type { Notice } from '#protocol/controller.ts';
 import type { Headline } from '#protocol/frame.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { chineseData } from '#web/i18n/zh-CN/cluster/data.ts';
 import { english, type LocaleMessages } from '#web/i18n/en/messages.ts';
 import { HINT_IDS } from '#web/i18n/hint-id.ts';
 import { durationText, formatTime, rateText } from '#web/i18n/measure.ts';
-import { joinPhrases, phraseText, say } from '#web/i18n/phrase.ts';
+import { joinPhrases, phraseText, say } from '#web/i18n/rich-text.ts';
 import type { SafetyProperty, SafetyView } from '#protocol/safety.ts';
-import { situationOf } from '#web/i18n/situation.ts';
+import { situationOf } from '#web/i18n/cluster-summary.ts';
 
 /** One of each fact; the compiler refuses a type that is missing here. */
 const FACTS: { readonly [T in FeedEvent['type']]: Extract<FeedEvent, { readonly type: T }> } = {

@@ -3,7 +3,7 @@
  * command sent before that has finished would cancel the seek and branch the run at an earlier moment.
  */
 
-import type { SimController } from '#protocol/conductor.ts';
+import type { SimController } from '#protocol/controller.ts';
 
 type Call = (...args: readonly unknown[]) => Promise<unknown>;
 

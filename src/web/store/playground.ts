@@ -6,7 +6,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { DataSource } from '#protocol/data/data.ts';
 import { createActions, type Actions } from '#web/store/actions/actions.ts';
-import type { Environment, LessonFiles, ActionContext } from '#web/store/actions/tools.ts';
+import type { Environment, LessonFiles, ActionContext } from '#web/store/actions/action-context.ts';
 import { simulatedSource } from '#web/store/actions/data-actions.ts';
 import { readProgress } from '#web/store/saved/course-progress.ts';
 import { languageFor, readPreferences } from '#web/store/saved/preferences.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { memberLine } from '#analysis/reachability/answer-text.ts';
-import { checkReachability } from '#analysis/reachability/judge.ts';
+import { checkReachability } from '#analysis/reachability/check.ts';
 import { presentDrawing, type PresentDrawing } from '#web/store/present-drawing.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
 import { PLAIN_MEMBER } from '#protocol/plain-member.ts';

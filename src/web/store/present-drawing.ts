@@ -1,8 +1,8 @@
 /** The running cluster as a drawing of which one can ask whether it can happen. */
 
-import type { LogWindow } from '#protocol/conductor.ts';
+import type { LogWindow } from '#protocol/controller.ts';
 import type { MemberView } from '#protocol/frame.ts';
-import { ENTRIES_MAX, MEMBERS_MAX, TERM_MAX, type StateSketch } from '#analysis/reachability/drawing.ts';
+import { ENTRIES_MAX, MEMBERS_MAX, TERM_MAX, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 
 export interface PresentDrawing {
   readonly drawing: StateSketch;

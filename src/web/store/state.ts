@@ -1,12 +1,12 @@
 /** The page's state: what the conductor told, and what the visitor chose. Plain data; actions.ts alone changes it. */
 
 import type { IncidentAnswer } from '#analysis/incident/answer.ts';
-import type { StateSketch } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { drawn, EXAMPLES } from '#analysis/reachability/examples.ts';
-import type { Answer } from '#analysis/reachability/judge.ts';
-import type { HistoryAnswer, HistoryOptions } from '#protocol/why/client-history.ts';
-import type { BookmarkView, BranchView, Notice } from '#protocol/conductor.ts';
-import type { AskedOutcome, DecidedAnswer } from '#protocol/why/decided.ts';
+import type { Answer } from '#analysis/reachability/check.ts';
+import type { HistoryAnswer, HistoryOptions } from '#protocol/explain/client-history.ts';
+import type { BookmarkView, BranchView, Notice } from '#protocol/controller.ts';
+import type { AskedOutcome, DecidedAnswer } from '#protocol/explain/decided.ts';
 import type { FeedItem, TimelineItem } from '#protocol/feed.ts';
 import type { BreakpointHit, BreakpointView } from '#protocol/breakpoint.ts';
 import type { Frame } from '#protocol/frame.ts';
@@ -14,7 +14,7 @@ import type { LessonPanel, LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
-import type { RelatedEntry, RelatedInstant } from '#protocol/why/why.ts';
+import type { RelatedEntry, RelatedInstant } from '#protocol/explain/why.ts';
 import type { RequestInput } from '#web/store/command-lines.ts';
 import type { CourseProgress, FirstAnswers } from '#web/store/saved/course-progress.ts';
 import { FIRST_DATA, type DataState } from '#web/store/data-state.ts';

@@ -3,7 +3,7 @@
  * before lets the page draw only what is new.
  */
 
-import { isRecord } from '#base/plain.ts';
+import { isRecord } from '#base/serializable.ts';
 
 function shareArrays(before: readonly unknown[], after: readonly unknown[]): readonly unknown[] {
   let same = before.length === after.length;

@@ -1,6 +1,6 @@
 /** An update of the conductor, taken into the state. */
 
-import type { Notice, TerminalEvent, Update } from '#protocol/conductor.ts';
+import type { Notice, TerminalEvent, Update } from '#protocol/controller.ts';
 import type { Frame } from '#protocol/frame.ts';
 import { isOfCourse, type LessonView } from '#protocol/lesson.ts';
 import type { Selection } from '#protocol/selection.ts';

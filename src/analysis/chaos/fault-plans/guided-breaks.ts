@@ -6,10 +6,10 @@
 import { endpointOf } from '#base/text/member-urls.ts';
 import { between, pause, until, SECOND, type GuidedStep } from '#analysis/chaos/fault-plans/guided-faults.ts';
 import type { Prng } from '#base/prng.ts';
-import type { SimMember } from '#sim/state/slot.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 type Command = TimedCommand['command'];
 

@@ -7,11 +7,11 @@ import { operator } from '#analysis/chaos/fault-plans/membership.ts';
 import type { Prng } from '#base/prng.ts';
 import { CRASH_POINT_NAMES } from '#etcd/server/contract/crash-points.ts';
 import type { ClientActor } from '#sim/state/client.ts';
-import type { SimMember } from '#sim/state/slot.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
-import { isRunning } from '#sim/state/world-core.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import { isRunning } from '#sim/state/sim-state.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 type Command = TimedCommand['command'];
 

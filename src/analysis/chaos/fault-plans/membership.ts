@@ -8,13 +8,13 @@
 import { endpointOf } from '#base/text/member-urls.ts';
 import type { Prng } from '#base/prng.ts';
 import type { RemoteCluster, RemoteMember } from '#etcd/server/contract/step.ts';
-import { SLOTS_MAX } from '#sim/world/launch.ts';
-import type { SimMember } from '#sim/state/slot.ts';
+import { SLOTS_MAX } from '#sim/simulator/launch.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import { placeOf } from '#sim/run/options.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
-import { isRunning } from '#sim/state/world-core.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import { isRunning } from '#sim/state/sim-state.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 type Command = TimedCommand['command'];
 

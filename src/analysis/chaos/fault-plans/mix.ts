@@ -28,12 +28,12 @@ import {
 } from '#analysis/chaos/fault-plans/machines.ts';
 import { changeMembership, operator } from '#analysis/chaos/fault-plans/membership.ts';
 import { points } from '#analysis/chaos/fault-plans/points-plan.ts';
-import { seldom, SELDOM_CLOCK_RATE_MAX } from '#analysis/chaos/fault-plans/seldom-plan.ts';
+import { seldom, SELDOM_CLOCK_RATE_MAX } from '#analysis/chaos/fault-plans/rare-faults.ts';
 import type { Prng } from '#base/prng.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
-import type { SimMember } from '#sim/state/slot.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 type Command = TimedCommand['command'];
 

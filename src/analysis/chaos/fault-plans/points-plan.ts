@@ -7,13 +7,13 @@
 import { between, pause, until, SECOND, type GuidedStep } from '#analysis/chaos/fault-plans/guided-faults.ts';
 import { flipBit, giveUpDamaged, hasDamaged } from '#analysis/chaos/fault-plans/machines.ts';
 import { changeMembership, operator } from '#analysis/chaos/fault-plans/membership.ts';
-import { disturb, leftBehind, mend, CALM_MICROS } from '#analysis/chaos/fault-plans/seldom-plan.ts';
+import { disturb, leftBehind, mend, CALM_MICROS } from '#analysis/chaos/fault-plans/rare-faults.ts';
 import { CRASH_POINTS, CRASH_POINT_NAMES, type CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { Prng } from '#base/prng.ts';
-import type { SimMember } from '#sim/state/slot.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 import { leaderSimMember } from '#sim/state/names.ts';
 import type { TimedCommand } from '#sim/run/spec.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 type Command = TimedCommand['command'];
 type Steps = Generator<GuidedStep, void, void>;

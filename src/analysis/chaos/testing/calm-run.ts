@@ -4,7 +4,7 @@
 
 import { RunChecks } from '#analysis/chaos/run-checks.ts';
 import { trafficCommands } from '#analysis/chaos/traffic-plan.ts';
-import type { SimCommand } from '#terminal/world-command.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
 import { simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
@@ -12,7 +12,7 @@ import { advanceTo } from '#sim/hosts/player.ts';
 import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
 import { defaultRunOptions, memberConfigs } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Plays it, and gives what the checks saw. */
 export function calmRun(seed: number, micros: number): RunChecks {

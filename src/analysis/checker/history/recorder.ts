@@ -8,7 +8,7 @@ import { WatchCreateRequest_FilterType, WatchResponse, type WatchCreateRequest }
 import { LeaseService, WatchService } from '#etcd/api/rpc.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { keyRange } from '#etcd/mvcc/keys/byte-key.ts';
-import type { ClientCallEvent } from '#sim/state/world-core.ts';
+import type { ClientCallEvent } from '#sim/state/sim-state.ts';
 import { toAnswer, toRequest, toVersion, toWatchRequest } from '#analysis/checker/history/decode.ts';
 import type {
   Answer,
@@ -250,7 +250,7 @@ const termOf = (keepAlive: Bytes): number => Number(LeaseService.LeaseKeepAlive.
 /**
  * A leader that was deposed and does not know it yet renews leases that its successor lets end, and ends leases that
  * its successor has renewed: then the word of nobody is a promise. 3.5.16 makes sure that it leads only where its loop
- * stood still a moment ago (etcd/server/lease/sure-to-lead.ts).
+ * stood still a moment ago (etcd/server/lease/confirm-leadership.ts).
  */
 function renewal(answer: Answer, holds: boolean): OperationResult {
   if (answer.type !== 'lease') return { type: 'ok', answer };

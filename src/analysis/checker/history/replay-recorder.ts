@@ -8,7 +8,7 @@ import type { ChangesAnswer } from '#etcd/server/contract/inspection.ts';
 import type { SimTime } from '#base/brand.ts';
 import { bytesToKey } from '#etcd/mvcc/keys/byte-key.ts';
 import { changeText } from '#analysis/checker/history/text.ts';
-import { isSameVersion, ChangeLog, type ShownChange, type RevisionChanges } from '#analysis/checker/history/replay.ts';
+import { isSameVersion, ChangeLog, type ShownChange, type RevisionChanges } from '#analysis/checker/history/change-log.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 /** Asks a member for its changes of some revisions, as far as it still has them. */

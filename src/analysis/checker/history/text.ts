@@ -1,7 +1,7 @@
 /** Operations and changes in words, for reports. */
 
 import { operationName, type Action, type Operation, type Request, type Version } from '#analysis/checker/history/operations.ts';
-import type { Change } from '#analysis/checker/history/replay.ts';
+import type { Change } from '#analysis/checker/history/change-log.ts';
 import type { KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 
 /** Longer values are cut. */

@@ -5,7 +5,7 @@
 
 import { isInRange, type KeyRange } from '#etcd/mvcc/keys/byte-key.ts';
 import type { Action, ActionResult, Answer, Guard, TxnRequest, Version } from '#analysis/checker/history/operations.ts';
-import { isSameVersion, type RevisionChanges } from '#analysis/checker/history/replay.ts';
+import { isSameVersion, type RevisionChanges } from '#analysis/checker/history/change-log.ts';
 
 /** The keys as they are at some point. */
 export interface KeyState {

@@ -4,8 +4,8 @@ import { LeaseService } from '#etcd/api/rpc.ts';
 import { LiveChecks } from '#analysis/checker/live/all.ts';
 import { simTime } from '#base/brand.ts';
 import type { ClientActor } from '#sim/state/client.ts';
-import type { SimMember } from '#sim/state/slot.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 const SECOND = 1_000_000;
 

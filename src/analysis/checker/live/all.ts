@@ -3,14 +3,14 @@
  * They read the members' traces, each member's status after a step, and every response to a client, in every cluster.
  */
 
-import type { SimMember } from '#sim/state/slot.ts';
-import type { Simulator } from '#sim/world/world.ts';
-import { isRunning, type SimListener } from '#sim/state/world-core.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
+import { isRunning, type SimListener } from '#sim/state/sim-state.ts';
 import { ClusterChecks, type SavedClusterChecks } from '#analysis/checker/live/cluster-checks.ts';
 import { HistoryRecorder, type HistoryHooks, type SavedRecorder } from '#analysis/checker/history/recorder.ts';
 import { operationName, type History } from '#analysis/checker/history/operations.ts';
 import type { SavedBlock } from '#analysis/checker/report/bounded-map.ts';
-import { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
+import { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import { TraceChecks, type SavedTraceChecks } from '#analysis/checker/raft/trace-checks.ts';
 import { WatchChecks, type SavedWatchChecks } from '#analysis/checker/live/watch.ts';
 

@@ -10,7 +10,7 @@ import type {
   WatchAnswer,
   WatchedEvent,
 } from '#analysis/checker/history/operations.ts';
-import { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
+import { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import { WatchChecks } from '#analysis/checker/live/watch.ts';
 
 const version = (key: string, value: string, mod: number, create = mod, count = 1): Version => ({

@@ -2,7 +2,7 @@
  * What clients were promised, held against each answer as it comes: cheap enough for the page, and without looking into
  * any member. What can be seen from outside alone: answers that are older than what was known before they were asked
  * for, two writes of one revision, values that contradict each other, leases that end before their time. The complete
- * checks, which know all that was applied, are in promises/all.ts.
+ * checks, which know all that was applied, are in analysis/checker/guarantees/all.ts.
  */
 
 import { simTime } from '#base/brand.ts';
@@ -18,7 +18,7 @@ import {
 import { operationText, versionText } from '#analysis/checker/history/text.ts';
 import { KnownChanges } from '#analysis/checker/live/known-changes.ts';
 import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
-import type { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
+import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
 
 /** Writes, sessions and leases that are remembered; the oldest are forgotten. */

@@ -1,11 +1,11 @@
 /** The live checks of one cluster. Revisions, terms and leases of different clusters are unrelated. */
 
-import { isRunning } from '#sim/state/world-core.ts';
-import type { SimMember } from '#sim/state/slot.ts';
+import { isRunning } from '#sim/state/sim-state.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
 import { ClientChecks, type SavedClientChecks } from '#analysis/checker/live/answers.ts';
 import { V2Checks, type SavedV2Checks } from '#analysis/checker/live/v2.ts';
 import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
-import type { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
+import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 
 /** Applied indexes whose revision is remembered; the oldest are forgotten. */
 const REVISIONS_MAX = 5000;

@@ -4,8 +4,8 @@
  */
 
 import { LiveChecks } from '#analysis/checker/live/all.ts';
-import type { SimListener } from '#sim/state/world-core.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { SimListener } from '#sim/state/sim-state.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** Mutable; one for each file that is played. */
 export class SeenViolations {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
+import { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import { V2Checks } from '#analysis/checker/live/v2.ts';
 import { utf8 } from '#base/bytes.ts';
 

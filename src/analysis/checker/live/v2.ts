@@ -6,10 +6,10 @@
 
 import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { simTime } from '#base/brand.ts';
-import type { ClientCallEvent } from '#sim/state/world-core.ts';
+import type { ClientCallEvent } from '#sim/state/sim-state.ts';
 import { KnownChanges } from '#analysis/checker/live/known-changes.ts';
 import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
-import type { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
+import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 
 /** Writes and sessions that are remembered; the oldest are forgotten. */
 const REMEMBERED_MAX = 5000;

@@ -1,5 +1,5 @@
 /**
- * The rules of watches (promises/watch.ts), held against each answer as it comes, as far as they can be seen from what
+ * The rules of watches (analysis/checker/guarantees/watch.ts), held against each answer as it comes, as far as they can be seen from what
  * clients know: filter, ordered, unique, atomic, bookmarkable, resumable whole; reliable, previous values and creations
  * where somebody has seen the change otherwise.
  */
@@ -10,7 +10,7 @@ import { simTime } from '#base/brand.ts';
 import type { KnownChanges } from '#analysis/checker/live/known-changes.ts';
 import type { Watch, WatchAnswer, WatchedEvent } from '#analysis/checker/history/operations.ts';
 import { rangeText, versionText } from '#analysis/checker/history/text.ts';
-import type { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
+import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
 
 interface Progress {
@@ -34,7 +34,7 @@ export class WatchChecks {
   readonly #isOldRelease: boolean;
   readonly #progress = new WeakMap<Watch, Progress>();
 
-  /** @param isOldRelease see WatchRules of promises/watch.ts */
+  /** @param isOldRelease see WatchRules of analysis/checker/guarantees/watch.ts */
   constructor(board: PropertyTracker, isOldRelease: boolean) {
     this.#board = board;
     this.#isOldRelease = isOldRelease;

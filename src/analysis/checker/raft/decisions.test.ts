@@ -9,13 +9,13 @@ import { seedPlan } from '#analysis/chaos/seed-plan.ts';
 import { DEFAULT_MIX } from '#analysis/chaos/fault-plans/mix.ts';
 import { playChecked } from '#analysis/chaos/checked-scenario.ts';
 import { Person } from '#analysis/checker/testing/person.ts';
-import type { DecisionName, Guarantee, OwnReason, QuestionKind } from '#base/decision.ts';
-import { isSameDecision } from '#sim/deciding/question.ts';
-import { guaranteeAtRisk } from '#sim/deciding/consequence.ts';
+import type { DecisionName, Guarantee, OwnReason, QuestionKind } from '#base/manual-action.ts';
+import { isSameDecision } from '#sim/takeover/question.ts';
+import { guaranteeAtRisk } from '#sim/takeover/consequence.ts';
 import { eventIdFromNumber } from '#base/brand.ts';
 import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
-import type { PendingDecision } from '#sim/deciding/due.ts';
-import { ownStep } from '#sim/deciding/own-step.ts';
+import type { PendingDecision } from '#sim/takeover/due.ts';
+import { ownStep } from '#sim/takeover/own-step.ts';
 import { decodeTrace, type TraceEvent } from '#etcd/trace/event.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
 

@@ -6,8 +6,8 @@
  */
 
 import { simTime } from '#base/brand.ts';
-import type { SimMember } from '#sim/state/slot.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 import type { Violation } from '#analysis/checker/report/violation.ts';
 
 /** Time between two looks, µs. */

@@ -5,7 +5,7 @@
 
 import { simTime } from '#base/brand.ts';
 import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
-import type { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
+import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 
 /** Entries that are remembered; the oldest are forgotten. */
 const ENTRIES_MAX = 5000;

@@ -5,7 +5,7 @@ import { EMPTY_BYTES } from '#base/bytes.ts';
 import { encodeEvent } from '#etcd/raft/codec/event-codec.ts';
 import type { RaftEvent } from '#etcd/raft/event.ts';
 import { TraceWriter } from '#etcd/trace/event.ts';
-import { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
+import { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import { TraceChecks } from '#analysis/checker/raft/trace-checks.ts';
 
 const ids = [1n, 2n, 3n].map(nodeId);

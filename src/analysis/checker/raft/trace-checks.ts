@@ -13,7 +13,7 @@ import { Reader } from '#base/codec.ts';
 import { Durable, type SavedDurable } from '#analysis/checker/raft/durable.ts';
 import { BoundedMap, type SavedBlock, type SavedMap } from '#analysis/checker/report/bounded-map.ts';
 import { rememberIn } from '#analysis/checker/report/remember.ts';
-import type { PropertyTracker } from '#analysis/checker/report/scoreboard.ts';
+import type { PropertyTracker } from '#analysis/checker/report/property-tracker.ts';
 import { APPEND_ANSWER, BY_QUORUM, KINDS, RAFT, VOTE_ANSWER } from '#analysis/checker/raft/trace-kinds.ts';
 import type { Property } from '#analysis/checker/report/violation.ts';
 

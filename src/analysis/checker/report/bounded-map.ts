@@ -5,7 +5,7 @@
 
 import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { asPlain, decodePlain, encodePlain } from '#base/plain.ts';
+import { asPlain, decodePlain, encodePlain } from '#base/serializable.ts';
 
 const BLOCK_SIZE = 32;
 

@@ -1,10 +1,10 @@
 /** A person who decides for members, as a test says. */
 
-import type { ManualAction } from '#base/decision.ts';
-import { mayBeAsked, nextQuestion, type PendingDecision } from '#sim/deciding/due.ts';
-import { isSameDecision } from '#sim/deciding/question.ts';
-import type { SyncNodeHost } from '#sim/state/node-host.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import type { ManualAction } from '#base/manual-action.ts';
+import { mayBeAsked, nextQuestion, type PendingDecision } from '#sim/takeover/due.ts';
+import { isSameDecision } from '#sim/takeover/question.ts';
+import type { SyncNodeHost } from '#sim/state/member-host.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 /** What a member is told to do; undefined leaves it to itself. */
 export type Decide = (question: PendingDecision) => ManualAction | undefined;

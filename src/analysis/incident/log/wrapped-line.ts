@@ -4,7 +4,7 @@
  * there is one way to read them.
  */
 
-import { isRecord } from '#base/plain.ts';
+import { isRecord } from '#base/serializable.ts';
 import { plainText } from '#base/files/text.ts';
 import { timeText } from '#analysis/incident/log/time.ts';
 import { fromUtf8 } from '#base/bytes.ts';

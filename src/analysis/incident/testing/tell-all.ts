@@ -2,7 +2,7 @@
 
 import type { Incident } from '#analysis/incident/incident.ts';
 import type { GivenLog } from '#analysis/incident/log/read-logs.ts';
-import { analyzeIncident } from '#analysis/incident/tell.ts';
+import { analyzeIncident } from '#analysis/incident/analyze.ts';
 
 export function tellAll(given: readonly GivenLog[]): Incident {
   const steps = analyzeIncident(given, 2024);

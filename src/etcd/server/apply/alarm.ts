@@ -3,7 +3,7 @@
 import { AlarmRequest_AlarmAction, AlarmType, type AlarmRequest, type AlarmResponse } from '#etcd/api/gen/rpc.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { alarmName, alarmText } from '#etcd/server/backend/maintenance.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /**

@@ -3,7 +3,7 @@
  * them; the member where the call waits answers it. An empty entry is a leader's first, and begins its term's work.
  */
 
-import type { AppliedRequest } from '#etcd/server/answers/applied.ts';
+import type { AppliedRequest } from '#etcd/server/responses/applied.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
 import { AlarmType } from '#etcd/api/gen/rpc.ts';
 import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
@@ -17,7 +17,7 @@ import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { applyRequest } from '#etcd/server/apply/request.ts';
 import { onAppliedOverQuota } from '#etcd/server/backend/quota.ts';
-import { coreOf, isLeader, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import { onFirstEntryOfTerm } from '#etcd/server/cluster/leadership.ts';
 import { onAppliedForLeases } from '#etcd/server/lease/forwarding.ts';
 import { onAppliedForReads } from '#etcd/server/kv/read-index.ts';

@@ -1,14 +1,14 @@
 /** What becomes of a call whose request went through the log: its answer, or why there is none. */
 
-import type { RequestResponse } from '#etcd/server/answers/applied.ts';
+import type { RequestResponse } from '#etcd/server/responses/applied.ts';
 import { failRenewal } from '#etcd/server/lease/forwarding.ts';
 import { KVService, LeaseService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import type { EventId } from '#base/brand.ts';
-import { answer, answerBare, fail } from '#etcd/server/answers/answer.ts';
-import { sendHealth } from '#etcd/server/answers/gateway.ts';
+import { answer, answerBare, fail } from '#etcd/server/responses/answer.ts';
+import { sendHealth } from '#etcd/server/responses/gateway.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
-import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 import type { Proposal } from '#etcd/server/state/proposals.ts';
 import { answerDowngrade } from '#etcd/server/cluster/downgrade.ts';
 import { answerV2 } from '#etcd/server/v2/success.ts';

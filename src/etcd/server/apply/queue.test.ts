@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Compare, RangeRequest, RangeRequest_SortOrder, RangeRequest_SortTarget, TxnRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { utf8 } from '#base/bytes.ts';
-import { decodePlain } from '#base/plain.ts';
+import { decodePlain } from '#base/serializable.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 

@@ -10,20 +10,20 @@ import { simTime, type EventId, type SimTime } from '#base/brand.ts';
 import type { Entry } from '#etcd/raft/log/entry.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
-import { answerBare } from '#etcd/server/answers/answer.ts';
+import { answerBare } from '#etcd/server/responses/answer.ts';
 import { applyEntries } from '#etcd/server/apply/entries.ts';
 import { IDLE, defragmentedAt } from '#etcd/server/state/backend.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import { serveRead } from '#etcd/server/kv/local-reads.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { backendPath, sizeFields } from '#etcd/server/logging/backend-text.ts';
 import { isSlow, warnOfSlowApply } from '#etcd/server/logging/slow-request.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
-import { tellHealthWatchers } from '#etcd/server/answers/grpc-health.ts';
+import { tellHealthWatchers } from '#etcd/server/responses/grpc-health.ts';
 
 /** Applies committed entries, or lets them wait for the backend. @param cause the event that committed them */
 export function scheduleApply(server: ServerState, entries: readonly Entry[], cause: EventId, responses: readonly Message[] = []): void {

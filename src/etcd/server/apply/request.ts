@@ -4,7 +4,7 @@
  * replicated state.)
  */
 
-import { applied, type Applied, type AppliedRequest, refused, type RequestResponse } from '#etcd/server/answers/applied.ts';
+import { applied, type Applied, type AppliedRequest, refused, type RequestResponse } from '#etcd/server/responses/applied.ts';
 import type { CompactionRequest, RequestOp } from '#etcd/api/gen/rpc.ts';
 import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
@@ -15,10 +15,10 @@ import { deleteIn, putIn, refusePut } from '#etcd/server/kv/put-range-delete.ts'
 import { applyAuth } from '#etcd/server/auth/apply-auth.ts';
 import { refuseEntry } from '#etcd/server/auth/permissions.ts';
 import { applyTxn } from '#etcd/server/kv/txn.ts';
-import { revisionHeader, toApiError } from '#etcd/server/answers/kv-messages.ts';
+import { revisionHeader, toApiError } from '#etcd/server/responses/kv-messages.ts';
 import { scheduleCompaction } from '#etcd/server/backend/compaction.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { isOverQuota } from '#etcd/server/backend/quota.ts';
 import { onDowngradeSet, onVersionSet } from '#etcd/server/cluster/version-monitor.ts';
 import { applyAttributes } from '#etcd/server/cluster/publish.ts';

@@ -9,9 +9,9 @@ import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import type { AuthInfo } from '#etcd/auth/auth-store.ts';
 import { leaseId } from '#base/brand.ts';
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
-import { whoAsks } from '#etcd/server/proposals/who-asks.ts';
+import { whoAsks } from '#etcd/server/proposals/caller-identity.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 type Need = 'user' | 'root';

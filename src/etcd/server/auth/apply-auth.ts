@@ -1,12 +1,12 @@
 /** Auth entries on the state machine (server/etcdserver/apply_auth.go). */
 
-import type { SendAnswer } from '#etcd/server/answers/applied.ts';
+import type { SendAnswer } from '#etcd/server/responses/applied.ts';
 import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { AuthService } from '#etcd/api/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import type { AuthInfo, AuthOutcome } from '#etcd/auth/auth-store.ts';
-import { answer, type Answering, type Headed } from '#etcd/server/answers/answer.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import { answer, type Answering, type Headed } from '#etcd/server/responses/answer.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { isPermissionRange } from '#etcd/auth/permission.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 

@@ -3,7 +3,7 @@
  * served.
  */
 
-import { bareAuthError, whoAsks } from '#etcd/server/proposals/who-asks.ts';
+import { bareAuthError, whoAsks } from '#etcd/server/proposals/caller-identity.ts';
 import type { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import type { DeleteRangeRequest, PutRequest, RangeRequest, RequestOp, TxnRequest } from '#etcd/api/gen/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
@@ -11,7 +11,7 @@ import type { AuthInfo } from '#etcd/auth/auth-store.ts';
 import { leaseId } from '#base/brand.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 type Refusal = ApiError | undefined;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { KVService } from '#etcd/api/rpc.ts';
 import { utf8 } from '#base/bytes.ts';
-import { decodePlain } from '#base/plain.ts';
+import { decodePlain } from '#base/serializable.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 import type { ServerSettings } from '#etcd/server/contract/settings.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';

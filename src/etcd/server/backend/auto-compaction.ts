@@ -10,7 +10,7 @@ import { InternalRaftRequest } from '#etcd/api/gen/raft-internal.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { type EventId, simTime } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
-import { isLeader, type ServerState } from '#etcd/server/state/parts.ts';
+import { isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import { register } from '#etcd/server/proposals/propose.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 

@@ -8,7 +8,7 @@ import type { ConfState } from '#etcd/raft/state.ts';
 import type { BackendBucket } from '#etcd/mvcc/hash.ts';
 import { BinaryWriter } from '#etcd/api/wire.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import type { StateMachine } from '#etcd/server/state/parts.ts';
+import type { StateMachine } from '#etcd/server/state/server-state.ts';
 
 type Pair = BackendBucket['pairs'][number];
 

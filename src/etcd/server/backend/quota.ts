@@ -11,7 +11,7 @@ import { AlarmRequest, AlarmRequest_AlarmAction, AlarmType, type PutRequest, typ
 import type { EventId } from '#base/brand.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { dbSizeOf } from '#etcd/server/backend/maintenance.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 import { proposeOwn, type RequestBody } from '#etcd/server/proposals/propose.ts';
 

@@ -9,7 +9,7 @@ import { formatId } from '#etcd/server/contract/ids.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { type CheckRound } from '#etcd/server/state/corruption.ts';
-import { requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
+import { requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import { NO_NODE, type NodeId } from '#base/brand.ts';
 

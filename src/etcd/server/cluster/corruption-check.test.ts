@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { AlarmType } from '#etcd/api/gen/rpc.ts';
 import { KVService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { utf8 } from '#base/bytes.ts';
-import { decodePlain, type Serializable } from '#base/plain.ts';
+import { decodePlain, type Serializable } from '#base/serializable.ts';
 import { decodeTrace } from '#etcd/trace/event.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';

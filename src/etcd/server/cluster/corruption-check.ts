@@ -16,7 +16,7 @@ import { type CheckMessage, sendCheck } from '#etcd/server/cluster/corruption-me
 import { type CheckAnswer, type CheckRound, CorruptionChecks } from '#etcd/server/state/corruption.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { beginCompactionCheck, hasCompactionCheck, judgeCompaction } from '#etcd/server/cluster/compaction-check.ts';
-import { isLeader, requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
+import { isLeader, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 
 /**

@@ -7,7 +7,7 @@ import type { CheckAnswer, CheckQuestion } from '#etcd/server/state/corruption.t
 import { type EventId, nodeId, type NodeId, simTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
-import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 
 /** First byte of these messages: no Raft message begins with it. */
 export const CHECK_MESSAGE = 0xf3;

@@ -5,7 +5,7 @@ import { sendCheck } from '#etcd/server/cluster/corruption-message.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { proposeOwn } from '#etcd/server/proposals/propose.ts';
 import type { CheckRound } from '#etcd/server/state/corruption.ts';
-import { requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
+import { requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 import { simTime, type EventId, type NodeId } from '#base/brand.ts';
 
 const peersOf = (server: ServerState): readonly NodeId[] =>

@@ -9,12 +9,12 @@ import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { Code, ERRORS, unimplemented, type ApiError } from '#etcd/api/errors.ts';
 import type { EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { answer, fail } from '#etcd/server/answers/answer.ts';
+import { answer, fail } from '#etcd/server/responses/answer.ts';
 import { shortVersion } from '#etcd/server/cluster/version-monitor.ts';
 import { proposeCall } from '#etcd/server/proposals/propose.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /** A version as `major.minor` or with a patch. */

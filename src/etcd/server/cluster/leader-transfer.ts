@@ -14,11 +14,11 @@ import { nodeId, simTime, type EventId, type NodeId, type SimTime } from '#base/
 import type { Bytes } from '#base/bytes.ts';
 import type { Reader, Writer } from '#base/codec.ts';
 import { goDuration } from '#base/text/go-duration.ts';
-import { answerBare, fail } from '#etcd/server/answers/answer.ts';
+import { answerBare, fail } from '#etcd/server/responses/answer.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { coreOf, isLeader, requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, isLeader, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 
 /** Stands in the place of a call where the process waits to end. */
 const ENDING: CallId = { client: 0, call: 0 };

@@ -5,7 +5,7 @@ import type { SoftState } from '#etcd/raft/state.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { askAnew } from '#etcd/server/lease/forwarding.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 import { askNewLeader } from '#etcd/server/cluster/promotion.ts';
 import { askAgain, onLeaderChangedForReads } from '#etcd/server/kv/read-index.ts';
 import { momentOf } from '#etcd/server/contract/time-of-day.ts';

@@ -11,7 +11,7 @@ import { NO_NODE, nodeId, simTime, type EventId, type NodeId } from '#base/brand
 import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { encodeConfChange, type ConfChangeSingle } from '#etcd/raft/membership/conf-change-entry.ts';
 import { progressOf } from '#etcd/raft/status.ts';
-import { answer, fail, headerWithoutRevision } from '#etcd/server/answers/answer.ts';
+import { answer, fail, headerWithoutRevision } from '#etcd/server/responses/answer.ts';
 import { refuseOperator } from '#etcd/server/auth/permissions.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
@@ -19,7 +19,7 @@ import { versionRules } from '#etcd/server/contract/versions.ts';
 import { formatId, memberIdOf } from '#etcd/server/contract/ids.ts';
 import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
 import { decodeMember, encodeMember, type ClusterMember } from '#etcd/server/state/membership.ts';
-import { coreOf, isLeader, knownDatabase, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, isLeader, knownDatabase, type ServerState } from '#etcd/server/state/server-state.ts';
 import { answerPromotion, forwardPromotion } from '#etcd/server/cluster/promotion.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 import { register } from '#etcd/server/proposals/propose.ts';

@@ -9,7 +9,7 @@ import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import { formatId, type ClusterId } from '#etcd/server/contract/ids.ts';
-import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 
 /** First byte of these messages: no Raft message begins with it. */
 export const NOTICE_MESSAGE = 0xf1;

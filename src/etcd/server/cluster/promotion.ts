@@ -11,12 +11,12 @@ import { nodeId, NO_NODE, simTime, type EventId, type NodeId } from '#base/brand
 import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
-import { answer, fail, headerWithoutRevision } from '#etcd/server/answers/answer.ts';
+import { answer, fail, headerWithoutRevision } from '#etcd/server/responses/answer.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
 import { decodeMember, encodeMember } from '#etcd/server/state/membership.ts';
-import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 
 /** First byte of these messages: no Raft message begins with it. */
 export const PROMOTE_MESSAGE = 0xf2;

@@ -10,7 +10,7 @@ import type { EventId, NodeId } from '#base/brand.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import { logServing } from '#etcd/server/logging/start-log.ts';
-import { requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
+import { requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 import { proposeOwn } from '#etcd/server/proposals/propose.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';

@@ -20,7 +20,7 @@ import {
   serverVersion,
   storageVersion,
   type ServerState,
-} from '#etcd/server/state/parts.ts';
+} from '#etcd/server/state/server-state.ts';
 import { proposeOwn } from '#etcd/server/proposals/propose.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 import { VERSION_KEY } from '#etcd/server/state/v2-store.ts';

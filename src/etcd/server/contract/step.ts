@@ -7,9 +7,9 @@
 import type { EventId, NodeId, SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { BrokenRule } from '#base/broken-rule.ts';
-import type { ManualAction } from '#base/decision.ts';
-import type { Serializable } from '#base/plain.ts';
-import type { EtcdVersion } from '#base/profile.ts';
+import type { ManualAction } from '#base/manual-action.ts';
+import type { Serializable } from '#base/serializable.ts';
+import type { EtcdVersion } from '#base/etcd-version.ts';
 import type { CrashPoint } from '#etcd/server/contract/crash-points.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import type { ServerSettings } from '#etcd/server/contract/settings.ts';

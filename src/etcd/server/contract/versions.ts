@@ -7,7 +7,7 @@
 
 import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import type { GatewayRelease } from '#etcd/api/json/gateway.ts';
-import { releaseOf, type EtcdVersion } from '#base/profile.ts';
+import { releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 import { settingsOf, type ServerSettings } from '#etcd/server/contract/settings.ts';
 
 export interface VersionRules {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { KVService } from '#etcd/api/rpc.ts';
 import { fromUtf8, concatBytes, utf8 } from '#base/bytes.ts';
 import { NO_EVENT } from '#base/brand.ts';
-import { httpDate } from '#etcd/server/answers/http-head.ts';
+import { httpDate } from '#etcd/server/responses/http-head.ts';
 import { MS, TestCluster } from '#etcd/server/testing/cluster.ts';
 
 interface Answer {

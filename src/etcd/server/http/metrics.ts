@@ -18,7 +18,7 @@ import {
   type MethodCounts,
   WORK_BUCKETS_MICROS,
 } from '#etcd/server/state/metrics.ts';
-import { coreOf, isLeader, serverVersion, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, isLeader, serverVersion, type ServerState } from '#etcd/server/state/server-state.ts';
 import { isActive } from '#etcd/server/cluster/member-changes.ts';
 import { wallMicrosOf } from '#etcd/server/contract/time-of-day.ts';
 

@@ -4,13 +4,13 @@
  */
 
 import { rfc3339 } from '#etcd/v2store/event.ts';
-import { framingOf, isRefused, type ParsedHttpRequest } from '#etcd/server/answers/http-request.ts';
-import { sendPlainError, sendWhole, type Header } from '#etcd/server/answers/http-head.ts';
+import { framingOf, isRefused, type ParsedHttpRequest } from '#etcd/server/responses/http-request.ts';
+import { sendPlainError, sendWhole, type Header } from '#etcd/server/responses/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { serverVersion, storageVersion, type ServerState } from '#etcd/server/state/parts.ts';
-import { sendMembers } from '#etcd/server/answers/peer-calls.ts';
+import { serverVersion, storageVersion, type ServerState } from '#etcd/server/state/server-state.ts';
+import { sendMembers } from '#etcd/server/responses/peer-calls.ts';
 import { PROMOTE_PATH, serveHash, serveLease, servePromotion } from '#etcd/server/http/peer-calls.ts';
 import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
 

@@ -7,7 +7,7 @@ import { RangeRequest, TxnRequest, type Member as MemberMessage, type RangeRespo
 import { AuthService, ClusterService, KVService } from '#etcd/api/rpc.ts';
 import type { EventId } from '#base/brand.ts';
 import { assert } from '#base/assert.ts';
-import { answer, fail, headerWithoutRevision } from '#etcd/server/answers/answer.ts';
+import { answer, fail, headerWithoutRevision } from '#etcd/server/responses/answer.ts';
 import { refuseRead } from '#etcd/server/auth/permissions.ts';
 import { authenticate } from '#etcd/server/auth/authenticate.ts';
 import { rangeIn } from '#etcd/server/kv/put-range-delete.ts';
@@ -17,7 +17,7 @@ import type { ClusterMember } from '#etcd/server/state/membership.ts';
 import type { CallRead } from '#etcd/server/state/reads.ts';
 import { spoiltRange } from '#etcd/server/kv/planted-faults.ts';
 import { warnOfSlowRead } from '#etcd/server/logging/slow-request.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 
 /** Does what a waiting read asked for, and answers it. */
 export function serveRead(server: ServerState, read: CallRead): void {

@@ -8,9 +8,9 @@ import type { RangeRequest, RangeResponse, ResponseHeader, WatchResponse } from 
 import { EMPTY_BYTES, utf8 } from '#base/bytes.ts';
 import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
-import { toEventMessage } from '#etcd/server/answers/kv-messages.ts';
+import { toEventMessage } from '#etcd/server/responses/kv-messages.ts';
 import { rangeIn } from '#etcd/server/kv/put-range-delete.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 
 type Answer = Partial<WatchResponse> & Pick<WatchResponse, 'events'>;
 

@@ -3,7 +3,7 @@
  * refused here is refused by every member alike, after its entry was committed.
  */
 
-import { applied, type Applied, refused } from '#etcd/server/answers/applied.ts';
+import { applied, type Applied, refused } from '#etcd/server/responses/applied.ts';
 import type { DeleteRangeRequest, DeleteRangeResponse, PutRequest, PutResponse, RangeRequest, RangeResponse } from '#etcd/api/gen/rpc.ts';
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { leaseId, type LeaseId } from '#base/brand.ts';
@@ -12,7 +12,7 @@ import type { MvccError } from '#etcd/mvcc/errors.ts';
 import type { RangeRequest as EngineRange, RangeResult } from '#etcd/mvcc/range.ts';
 import type { KeyValue } from '#etcd/mvcc/keys/record.ts';
 import type { WriteTxn } from '#etcd/mvcc/write-txn.ts';
-import { revisionHeader, toApiError, toEngineRange, toKeyValueMessage, toRangeResponse } from '#etcd/server/answers/kv-messages.ts';
+import { revisionHeader, toApiError, toEngineRange, toKeyValueMessage, toRangeResponse } from '#etcd/server/responses/kv-messages.ts';
 
 /** The part of the lessor that writes need. */
 export interface LeaseLookup {

@@ -9,14 +9,14 @@ import { simTime, type EventId, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { Reader, Writer } from '#base/codec.ts';
 import type { ReadState } from '#etcd/raft/state.ts';
-import { fail } from '#etcd/server/answers/answer.ts';
+import { fail } from '#etcd/server/responses/answer.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { logLeadershipUnknown, stillLeads } from '#etcd/server/lease/sure-to-lead.ts';
+import { logLeadershipUnknown, stillLeads } from '#etcd/server/lease/confirm-leadership.ts';
 import { ignoreRevoke, revoke } from '#etcd/server/lease/expiry.ts';
 import { refuseRenewal, renewAsLeader } from '#etcd/server/lease/forwarding.ts';
 import { serveRead } from '#etcd/server/kv/local-reads.ts';
-import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 import { warnOfSlowRead } from '#etcd/server/logging/slow-request.ts';
 import type { PendingRead } from '#etcd/server/state/reads.ts';
 

@@ -4,7 +4,7 @@
  * operation that cannot be done refuses the whole transaction.
  */
 
-import { applied, type Applied, refused } from '#etcd/server/answers/applied.ts';
+import { applied, type Applied, refused } from '#etcd/server/responses/applied.ts';
 import {
   Compare_CompareResult,
   Compare_CompareTarget,
@@ -18,12 +18,12 @@ import {
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { compareBytes, EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
 import { assert } from '#base/assert.ts';
-import { extended } from '#base/plain.ts';
+import { extended } from '#base/serializable.ts';
 import type { KeyValue } from '#etcd/mvcc/keys/record.ts';
 import type { MvccStore } from '#etcd/mvcc/store.ts';
 import type { WriteTxn } from '#etcd/mvcc/write-txn.ts';
 import { deleteIn, type LeaseLookup, putIn, rangeIn, type ReadView, refusePutInTxn } from '#etcd/server/kv/put-range-delete.ts';
-import { revisionHeader } from '#etcd/server/answers/kv-messages.ts';
+import { revisionHeader } from '#etcd/server/responses/kv-messages.ts';
 
 /** Which branch a transaction takes, and those nested in that branch, in order. */
 interface TxnPath {

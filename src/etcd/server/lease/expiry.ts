@@ -1,8 +1,8 @@
 /** The leader's revoking of leases whose time is over. */
 
 import type { EventId, LeaseId } from '#base/brand.ts';
-import { isSureToLead } from '#etcd/server/lease/sure-to-lead.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import { isSureToLead } from '#etcd/server/lease/confirm-leadership.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { proposeOwn } from '#etcd/server/proposals/propose.ts';
 
 /** Ends leases whose time is over, at once or when the leadership is confirmed. */

@@ -10,13 +10,13 @@ import { type EventId, leaseId, type LeaseId, NO_NODE, type NodeId, nodeId, simT
 import type { Bytes } from '#base/bytes.ts';
 import { DecodeError, Reader, Writer } from '#base/codec.ts';
 import { readList, writeList } from '#etcd/raft/codec/state-codec.ts';
-import { fail } from '#etcd/server/answers/answer.ts';
+import { fail } from '#etcd/server/responses/answer.ts';
 import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
-import { isSureToLead } from '#etcd/server/lease/sure-to-lead.ts';
+import { isSureToLead } from '#etcd/server/lease/confirm-leadership.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 import { answerAtOnce, answerLeaseQuestion, renewAfterClearing, tellClient } from '#etcd/server/lease/renewal.ts';
-import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 
 /** First byte of these messages: no Raft message begins with it. */
 export const LEASE_MESSAGE = 0xf0;

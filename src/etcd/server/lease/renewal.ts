@@ -8,9 +8,9 @@ import { LeaseService } from '#etcd/api/rpc.ts';
 import { type EventId, leaseId, MICROS_PER_SECOND, simTime } from '#base/brand.ts';
 import { CHECKPOINT_BATCH, type LeaseCheckpointView } from '#etcd/lease/lessor.ts';
 import { proposeOwn } from '#etcd/server/proposals/propose.ts';
-import { answer, headerOf, stream } from '#etcd/server/answers/answer.ts';
+import { answer, headerOf, stream } from '#etcd/server/responses/answer.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 
 const APPLY_TIMEOUT_MICROS = 1_000_000;
 

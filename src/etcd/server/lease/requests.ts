@@ -7,13 +7,13 @@ import type { LeaseQuestion } from '#etcd/server/state/waits.ts';
 import { LeaseKeepAliveRequest, LeaseTimeToLiveRequest } from '#etcd/api/gen/rpc.ts';
 import { LeaseService } from '#etcd/api/rpc.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { answer, fail } from '#etcd/server/answers/answer.ts';
+import { answer, fail } from '#etcd/server/responses/answer.ts';
 import { refuseLeaseList, refuseRenewal } from '#etcd/server/auth/access.ts';
 import { refuseKeysOfLease } from '#etcd/server/auth/permissions.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { answerOwn, forwardToLeader, isWaiting } from '#etcd/server/lease/forwarding.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 
 /** Opens the stream, maybe with a first request. */
 export function openLeaseKeepAlive(server: ServerState, call: OpenCall, body: Bytes): void {

@@ -4,7 +4,7 @@
  * apart.
  */
 
-import type { AppliedRequest, RequestResponse } from '#etcd/server/answers/applied.ts';
+import type { AppliedRequest, RequestResponse } from '#etcd/server/responses/applied.ts';
 import {
   AlarmResponse,
   CompactionResponse,
@@ -24,7 +24,7 @@ import type { ApiError } from '#etcd/api/errors.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { EventId, SimTime } from '#base/brand.ts';
 import { goDuration } from '#base/text/go-duration.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import type { MessageCodec } from '#etcd/api/wire.ts';
 import { rangeText, requestText, txnText } from '#etcd/server/logging/request-text.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';

@@ -3,7 +3,7 @@
  * its backend, its listeners.
  */
 
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { goDuration } from '#base/text/go-duration.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { backendPath } from '#etcd/server/logging/backend-text.ts';
@@ -12,7 +12,7 @@ import { formatId } from '#etcd/server/contract/ids.ts';
 import type { LogLineName } from '#etcd/server/contract/log-lines.ts';
 import { isServedSecurely, logCertificates, logTls } from '#etcd/server/logging/tls-log.ts';
 import type { Outbox } from '#etcd/server/state/outbox.ts';
-import { knownDatabase, type ServerState, type StateMachine } from '#etcd/server/state/parts.ts';
+import { knownDatabase, type ServerState, type StateMachine } from '#etcd/server/state/server-state.ts';
 import { metricsUrlsOf, quotaOf, type ServerSettings, settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 

@@ -1,6 +1,6 @@
 /** What a member's log says of TLS: at its start, and of connections that came to nothing. */
 
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { InboxItem, MemberConfig } from '#etcd/server/contract/step.ts';
 import { settingsOf, type ServerSettings } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';

@@ -8,7 +8,7 @@ import type { EventId } from '#base/brand.ts';
 import type { Message } from '#etcd/raft/message.ts';
 import { encodeMessage } from '#etcd/raft/codec/message-codec.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { snapshotToSend } from '#etcd/server/snapshot/raft-snapshots.ts';
 
 export function sendMessages(server: ServerState, messages: readonly Message[], cause: EventId): void {

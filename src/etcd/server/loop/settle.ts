@@ -4,8 +4,8 @@
  */
 
 import { drive } from '#etcd/server/loop/storage-loop.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
-import { advance } from '#etcd/server/requests/recipes.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
+import { advance } from '#etcd/server/requests/lock-protocol.ts';
 import { onClientItem, openCall } from '#etcd/server/requests/dispatch.ts';
 import { deliverSnapshots } from '#etcd/server/snapshot/stream.ts';
 import { armTimers, armVictims } from '#etcd/server/loop/timers.ts';

@@ -18,7 +18,7 @@ import { applyWaiting, onBackendSaved, scheduleApply } from '#etcd/server/apply/
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { onSoftState } from '#etcd/server/cluster/leadership.ts';
-import { coreOf, isLeader, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import type { PendingSave } from '#etcd/server/state/saves.ts';
 import { proposeQueued } from '#etcd/server/proposals/propose.ts';
 import { onReadState, startReadRound } from '#etcd/server/kv/read-index.ts';

@@ -14,7 +14,7 @@ import { onCompactionTimer } from '#etcd/server/backend/compaction.ts';
 import { askLeader, onForwardTimers } from '#etcd/server/lease/forwarding.ts';
 import { nextTransferTimer, onTransferTimers } from '#etcd/server/cluster/leader-transfer.ts';
 import { checkVersion } from '#etcd/server/cluster/version-monitor.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { stopRemoved } from '#etcd/server/cluster/peer-notice.ts';
 import { failProposal, timeoutOf } from '#etcd/server/apply/outcome.ts';
 import { revokeExpired } from '#etcd/server/lease/expiry.ts';

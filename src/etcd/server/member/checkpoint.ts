@@ -11,7 +11,7 @@ import { MICROS_PER_SECOND, eventIdFromNumber, logIndex, nodeId, NO_NODE, simTim
 import { toHex, type Bytes } from '#base/bytes.ts';
 import { BlockSource } from '#base/blocks.ts';
 import { DecodeError, readForm, Reader, Writer } from '#base/codec.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import { decodeWatches, encodeWatches } from '#etcd/mvcc/watch/watch-codec.ts';
 import { WatchableStore } from '#etcd/mvcc/watch/watchable-store.ts';
 import { restoreState, saveState } from '#etcd/raft/codec/checkpoint.ts';
@@ -29,7 +29,7 @@ import { Metrics } from '#etcd/server/state/metrics.ts';
 import { readMachine, storeProfile, writeMachine } from '#etcd/server/snapshot/image.ts';
 import { readTransfer, writeTransfer } from '#etcd/server/cluster/leader-transfer.ts';
 import { Outbox } from '#etcd/server/state/outbox.ts';
-import { loopOf, machineOf, partsOf, type LoopState, type ServerState } from '#etcd/server/state/parts.ts';
+import { loopOf, machineOf, partsOf, type LoopState, type ServerState } from '#etcd/server/state/server-state.ts';
 import { Peers } from '#etcd/server/state/peers.ts';
 import { readPendingSave, writePendingSave } from '#etcd/server/state/saves.ts';
 import { Proposals } from '#etcd/server/state/proposals.ts';

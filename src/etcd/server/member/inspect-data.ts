@@ -10,7 +10,7 @@ import type { StoredRevision } from '#etcd/mvcc/keys/record.ts';
 import type { NodeView } from '#etcd/v2store/event.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { AuthAnswer, KeyChangesAnswer, V2KeysAnswer } from '#etcd/server/contract/inspection.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { quotaOf, settingsOf } from '#etcd/server/contract/settings.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';
 import { KEYS } from '#etcd/server/state/v2-store.ts';

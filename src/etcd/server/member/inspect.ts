@@ -2,7 +2,7 @@
 
 import { logIndex } from '#base/brand.ts';
 import { keyToBytes } from '#etcd/mvcc/keys/byte-key.ts';
-import { asPlain, type Serializable } from '#base/plain.ts';
+import { asPlain, type Serializable } from '#base/serializable.ts';
 import { NO_LIMIT, type Entry } from '#etcd/raft/log/entry.ts';
 import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import { digestOf } from '#etcd/server/member/checkpoint.ts';
@@ -24,7 +24,7 @@ import { authAnswer, keyChangesAnswer, quotaShown, v2KeysAnswer } from '#etcd/se
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { ALARM_NAMES, dbSizeOf } from '#etcd/server/backend/maintenance.ts';
 import { databaseFile } from '#etcd/server/snapshot/stream.ts';
-import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 
 /** Cells in one answer at most. */
 export const CELLS_MAX = 10_000;

@@ -5,9 +5,9 @@
 
 import { AssertionError, unreachable } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
-import type { ManualAction } from '#base/decision.ts';
+import type { ManualAction } from '#base/manual-action.ts';
 import { DecodeError } from '#base/codec.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { NO_NODE, simTime, type NodeId } from '#base/brand.ts';
 import { createPrng } from '#base/prng.ts';
 import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
@@ -40,7 +40,7 @@ import { settle } from '#etcd/server/loop/settle.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import type { Membership } from '#etcd/server/state/membership.ts';
 import { Outbox } from '#etcd/server/state/outbox.ts';
-import { coreOf, isLeader, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import { NOTICE_MESSAGE, onNotice, refuseRemoved, refuseOtherCluster } from '#etcd/server/cluster/peer-notice.ts';
 import { onPromoteMessage, PROMOTE_MESSAGE } from '#etcd/server/cluster/promotion.ts';
 import { onVersionMessage, VERSION_MESSAGE } from '#etcd/server/cluster/version-monitor.ts';

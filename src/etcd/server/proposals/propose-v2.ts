@@ -3,7 +3,7 @@
 import { bytesOfText } from '#base/bytes.ts';
 import { InternalRaftRequest, Request } from '#etcd/api/gen/raft-internal.ts';
 import type { EventId } from '#base/brand.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { register } from '#etcd/server/proposals/propose.ts';
 import type { Waiter } from '#etcd/server/state/proposals.ts';
 

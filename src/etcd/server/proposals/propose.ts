@@ -1,17 +1,17 @@
 /** Requests into the log: registered, proposed when there is a leader, given up after the request timeout. */
 
-import { bareAuthError, whoAsks } from '#etcd/server/proposals/who-asks.ts';
+import { bareAuthError, whoAsks } from '#etcd/server/proposals/caller-identity.ts';
 import { InternalRaftRequest, RequestHeader } from '#etcd/api/gen/raft-internal.ts';
 import { ERRORS } from '#etcd/api/errors.ts';
 import { AuthService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { BinaryWriter } from '#etcd/api/wire.ts';
 import { NO_NODE, simTime, type EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { extended } from '#base/plain.ts';
+import { extended } from '#base/serializable.ts';
 import { NOBODY, ROOT, type AuthInfo } from '#etcd/auth/auth-store.ts';
-import { fail } from '#etcd/server/answers/answer.ts';
+import { fail } from '#etcd/server/responses/answer.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
-import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, requestTimeoutMicros, type ServerState } from '#etcd/server/state/server-state.ts';
 import type { Proposal, Waiter } from '#etcd/server/state/proposals.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 

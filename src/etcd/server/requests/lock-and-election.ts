@@ -1,4 +1,4 @@
-/** Calls of the Lock and Election services: each begins a recipe (recipes.ts). */
+/** Calls of the Lock and Election services: each begins a recipe (lock-protocol.ts). */
 
 import * as election from '#etcd/api/gen/election.ts';
 import * as lock from '#etcd/api/gen/lock.ts';
@@ -6,12 +6,12 @@ import { DeleteRangeRequest } from '#etcd/api/gen/rpc.ts';
 import { ElectionService, KVService, LockService } from '#etcd/api/rpc.ts';
 import { Code } from '#etcd/api/errors.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { fail } from '#etcd/server/answers/answer.ts';
+import { fail } from '#etcd/server/responses/answer.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { newRecipe, type Recipe } from '#etcd/server/state/inner-calls.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { ownerRange } from '#etcd/server/requests/recipe-requests.ts';
-import { observe, openSession } from '#etcd/server/requests/recipes.ts';
+import { observe, openSession } from '#etcd/server/requests/lock-protocol.ts';
 
 type Handler = (server: ServerState, call: OpenCall, body: Bytes) => void;
 

@@ -7,9 +7,9 @@
 import { ERRORS, type ApiError } from '#etcd/api/errors.ts';
 import { methodByPath, WatchService } from '#etcd/api/rpc.ts';
 import { NO_NODE, simTime, type EventId, type SimTime } from '#base/brand.ts';
-import { fail } from '#etcd/server/answers/answer.ts';
+import { fail } from '#etcd/server/responses/answer.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
 import { closeWatchStream } from '#etcd/server/watch/streams.ts';
 
 /** Looks without a leader after which streams are ended (maxNoLeaderCnt). */

@@ -19,7 +19,7 @@ import { Alarms } from '#etcd/server/state/alarms.ts';
 import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import { Membership } from '#etcd/server/state/membership.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
-import type { ServerState, StateMachine } from '#etcd/server/state/parts.ts';
+import type { ServerState, StateMachine } from '#etcd/server/state/server-state.ts';
 import { settingsOf } from '#etcd/server/contract/settings.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 import { freshV2Store, NAMESPACES } from '#etcd/server/state/v2-store.ts';

@@ -12,7 +12,7 @@ import { saveSnapshotFile, purgeSnapshots } from '#etcd/wal/snapshot-files.ts';
 import { hitCrashPoint } from '#etcd/server/contract/crash-points.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { encodeImage, installImage } from '#etcd/server/snapshot/image.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
 
 /** Takes a snapshot if enough was applied since the last one. */

@@ -9,8 +9,8 @@ import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { decodeImage } from '#etcd/server/snapshot/image.ts';
 import { decodeSnapshotFile } from '#etcd/server/snapshot/file.ts';
 import { versionRules } from '#etcd/server/contract/versions.ts';
-import { toApiError } from '#etcd/server/answers/kv-messages.ts';
-import { OLDEST_STORAGE } from '#etcd/server/state/parts.ts';
+import { toApiError } from '#etcd/server/responses/kv-messages.ts';
+import { OLDEST_STORAGE } from '#etcd/server/state/server-state.ts';
 
 export type SnapshotStatus =
   | {

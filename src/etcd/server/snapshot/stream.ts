@@ -8,12 +8,12 @@ import type { Sending } from '#etcd/server/state/streams.ts';
 import { SnapshotResponse } from '#etcd/api/gen/rpc.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { Code } from '#etcd/api/errors.ts';
-import { fail, stream } from '#etcd/server/answers/answer.ts';
+import { fail, stream } from '#etcd/server/responses/answer.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { encodeImage } from '#etcd/server/snapshot/image.ts';
 import { humanBytes } from '#etcd/server/logging/human-bytes.ts';
 import { dbSizeOf } from '#etcd/server/backend/maintenance.ts';
-import { storageVersion, type ServerState } from '#etcd/server/state/parts.ts';
+import { storageVersion, type ServerState } from '#etcd/server/state/server-state.ts';
 import { encodeDatabase, encodeSnapshotFile } from '#etcd/server/snapshot/file.ts';
 
 /** etcd's snapshotSendBufferSize. */

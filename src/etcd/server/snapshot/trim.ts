@@ -6,7 +6,7 @@
 import { logIndex } from '#base/brand.ts';
 import { purgeSnapshots } from '#etcd/wal/snapshot-files.ts';
 import { takeSnapshot } from '#etcd/server/snapshot/raft-snapshots.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 
 /** Bytes of applied entries that every member keeps. */
 const KEPT_BYTES = 4 * 1024 * 1024;

@@ -18,7 +18,7 @@ import { isRuleDisabled } from '#etcd/server/contract/broken-rules.ts';
 import type { MemberConfig, StartInfo } from '#etcd/server/contract/step.ts';
 import { decodeImage, freshMachine } from '#etcd/server/snapshot/image.ts';
 import type { Outbox } from '#etcd/server/state/outbox.ts';
-import type { StateMachine } from '#etcd/server/state/parts.ts';
+import type { StateMachine } from '#etcd/server/state/server-state.ts';
 import { logRecovered } from '#etcd/server/logging/start-log.ts';
 import { standaloneEntries } from '#etcd/server/start/force-new-cluster.ts';
 import { identityOfJoining, identityOfNew, StartError } from '#etcd/server/start/checks.ts';

@@ -13,7 +13,7 @@ import type { HardState } from '#etcd/raft/state.ts';
 import { compareIds, formatId } from '#etcd/server/contract/ids.ts';
 import { encodeMember } from '#etcd/server/state/membership.ts';
 import type { Outbox } from '#etcd/server/state/outbox.ts';
-import type { StateMachine } from '#etcd/server/state/parts.ts';
+import type { StateMachine } from '#etcd/server/state/server-state.ts';
 
 /** What etcd gives a member of whose addresses nothing is known. */
 const UNKNOWN_PEER_URLS = ['http://localhost:2380', 'http://localhost:7001'];

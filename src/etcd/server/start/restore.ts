@@ -17,7 +17,7 @@ import type { MemberConfig } from '#etcd/server/contract/step.ts';
 import { bootstrapMembers, type ClusterId } from '#etcd/server/contract/ids.ts';
 import { decodeImage, encodeImage } from '#etcd/server/snapshot/image.ts';
 import { Membership, type ClusterMember } from '#etcd/server/state/membership.ts';
-import { OLDEST_STORAGE, type StateMachine } from '#etcd/server/state/parts.ts';
+import { OLDEST_STORAGE, type StateMachine } from '#etcd/server/state/server-state.ts';
 import { decodeSnapshotFile, encodeDatabase } from '#etcd/server/snapshot/file.ts';
 import { identityOfNew, StartError } from '#etcd/server/start/checks.ts';
 

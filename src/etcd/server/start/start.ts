@@ -32,7 +32,7 @@ import {
   type LoopState,
   type ServerState,
   type StateMachine,
-} from '#etcd/server/state/parts.ts';
+} from '#etcd/server/state/server-state.ts';
 import { Peers } from '#etcd/server/state/peers.ts';
 import { Proposals } from '#etcd/server/state/proposals.ts';
 import { freshChecks } from '#etcd/server/cluster/corruption-check.ts';

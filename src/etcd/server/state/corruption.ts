@@ -2,7 +2,7 @@
 
 import { type NodeId, simTime, type SimTime } from '#base/brand.ts';
 import type { Reader, Writer } from '#base/codec.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 
 /** A comparison under way. */
 export interface CheckRound {

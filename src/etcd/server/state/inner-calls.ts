@@ -11,7 +11,7 @@ import type { EventId } from '#base/brand.ts';
 import { assertDefined } from '#base/assert.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Reader, Writer } from '#base/codec.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import { callKey, type OpenCall } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 import { INNER_CLIENT, type InnerReply } from '#etcd/server/state/outbox.ts';

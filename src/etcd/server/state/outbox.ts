@@ -5,7 +5,7 @@
 
 import { NO_EVENT, type EventId, type NodeId, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { encodePlain, extended, type Serializable } from '#base/plain.ts';
+import { encodePlain, extended, type Serializable } from '#base/serializable.ts';
 import { TraceWriter, type TraceFields, type TraceKind } from '#etcd/trace/event.ts';
 import type { CallId, OutMessage, Reply, SaveRequest } from '#etcd/server/contract/step.ts';
 import { sealEnvelope } from '#etcd/server/contract/envelope.ts';

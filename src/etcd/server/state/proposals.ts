@@ -9,7 +9,7 @@
 import { eventIdFromNumber, nodeId, simTime, type EventId, type NodeId, type SimTime } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Reader, Writer } from '#base/codec.ts';
-import { extended } from '#base/plain.ts';
+import { extended } from '#base/serializable.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';
 
 /** Who waits: a client's call, or the member itself. */

@@ -5,7 +5,7 @@
 
 import type { Reader, Writer } from '#base/codec.ts';
 import type { Bytes } from '#base/bytes.ts';
-import { decodePlain, encodePlain, type Serializable } from '#base/plain.ts';
+import { decodePlain, encodePlain, type Serializable } from '#base/serializable.ts';
 import type { V2Result } from '#etcd/v2store/store.ts';
 import { callKey } from '#etcd/server/state/calls.ts';
 import type { CallId } from '#etcd/server/contract/step.ts';

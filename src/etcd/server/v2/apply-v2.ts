@@ -6,7 +6,7 @@ import { nodeId, simTime, type EventId } from '#base/brand.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { Lifetime, V2Result } from '#etcd/v2store/store.ts';
 import { onVersionSet } from '#etcd/server/cluster/version-monitor.ts';
-import { isLeader, type ServerState } from '#etcd/server/state/parts.ts';
+import { isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import { parseAttributes } from '#etcd/server/cluster/publish.ts';
 import { proposeV2 } from '#etcd/server/proposals/propose-v2.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';

@@ -7,7 +7,7 @@ import { passwordHash } from '#etcd/auth/auth-store.ts';
 import { fromBase64 } from '#base/text/base64.ts';
 import { fromUtf8 } from '#base/bytes.ts';
 import type { V2Result } from '#etcd/v2store/store.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { covers, GUEST_NAME, ROOT_NAME, type V2User } from '#etcd/server/v2/auth-model.ts';
 import { getRole, getUser, isEnabled, type Asking, type StoreAsk } from '#etcd/server/v2/auth-store.ts';
 import { wallNanos } from '#etcd/server/contract/time-of-day.ts';

@@ -11,14 +11,14 @@ import { fromUtf8, type Bytes } from '#base/bytes.ts';
 import { parseUrls } from '#base/text/member-urls.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
 import { CLUSTER_HANDLERS } from '#etcd/server/cluster/member-changes.ts';
-import { framingOf, headerOf, isRefused, type ParsedHttpRequest } from '#etcd/server/answers/http-request.ts';
-import { sendPlainError, sendWhole } from '#etcd/server/answers/http-head.ts';
+import { framingOf, headerOf, isRefused, type ParsedHttpRequest } from '#etcd/server/responses/http-request.ts';
+import { sendPlainError, sendWhole } from '#etcd/server/responses/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
 import { toMemberMessage } from '#etcd/server/kv/local-reads.ts';
-import { coreOf, type ServerState } from '#etcd/server/state/parts.ts';
-import { clusterHeader, JSON_TYPE, sendMessage, traceRequest } from '#etcd/server/answers/v2.ts';
+import { coreOf, type ServerState } from '#etcd/server/state/server-state.ts';
+import { clusterHeader, JSON_TYPE, sendMessage, traceRequest } from '#etcd/server/responses/v2.ts';
 import { mayAdminister } from '#etcd/server/v2/auth-access.ts';
-import { memberJson } from '#etcd/server/answers/v2-members.ts';
+import { memberJson } from '#etcd/server/responses/v2-members.ts';
 
 export function serveMembers(server: ServerState, ask: ParsedHttpRequest): void {
   if (isRefused(server, ask, 'GET', 'POST', 'DELETE', 'PUT')) return;

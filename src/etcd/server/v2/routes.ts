@@ -1,8 +1,8 @@
 /** The paths of the v2 API (`--enable-v2`) and who serves them. */
 
-import { framingOf, isRefused, type ParsedHttpRequest } from '#etcd/server/answers/http-request.ts';
-import { sendWhole } from '#etcd/server/answers/http-head.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import { framingOf, isRefused, type ParsedHttpRequest } from '#etcd/server/responses/http-request.ts';
+import { sendWhole } from '#etcd/server/responses/http-head.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 import { serveAuth } from '#etcd/server/v2/auth.ts';
 import { serveKeys } from '#etcd/server/v2/keys.ts';
 import { serveMembers } from '#etcd/server/v2/members.ts';

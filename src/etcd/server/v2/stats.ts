@@ -3,12 +3,12 @@
 import { goJsonString } from '#etcd/api/json/encode.ts';
 import { NO_NODE } from '#base/brand.ts';
 import { rfc3339 } from '#etcd/v2store/event.ts';
-import { framingOf, isRefused, type ParsedHttpRequest } from '#etcd/server/answers/http-request.ts';
-import { sendWhole } from '#etcd/server/answers/http-head.ts';
+import { framingOf, isRefused, type ParsedHttpRequest } from '#etcd/server/responses/http-request.ts';
+import { sendWhole } from '#etcd/server/responses/http-head.ts';
 import { formatId } from '#etcd/server/contract/ids.ts';
-import { coreOf, isLeader, type ServerState } from '#etcd/server/state/parts.ts';
+import { coreOf, isLeader, type ServerState } from '#etcd/server/state/server-state.ts';
 import { nanosOfMicros, wallMicrosOf, type Moment } from '#etcd/server/contract/time-of-day.ts';
-import { JSON_TYPE, sendMessage } from '#etcd/server/answers/v2.ts';
+import { JSON_TYPE, sendMessage } from '#etcd/server/responses/v2.ts';
 
 const stamp = (server: ServerState, moment: Moment): string => rfc3339(nanosOfMicros(wallMicrosOf(server.config, moment)));
 

@@ -3,8 +3,8 @@
 import type { EventId } from '#base/brand.ts';
 import type { V2Result } from '#etcd/v2store/store.ts';
 import type { OpenCall } from '#etcd/server/state/calls.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
-import { sendKeyResult } from '#etcd/server/answers/v2.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
+import { sendKeyResult } from '#etcd/server/responses/v2.ts';
 import { continueAuth } from '#etcd/server/v2/auth.ts';
 
 /** A call's request was applied. */

@@ -7,7 +7,7 @@
 import { Event } from '#etcd/api/gen/kv.ts';
 import type { WatchResponse } from '#etcd/api/gen/rpc.ts';
 import { WatchService } from '#etcd/api/rpc.ts';
-import type { ServerState } from '#etcd/server/state/parts.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
 
 /** What etcd allows above the request limit in one message. */
 const GRPC_OVERHEAD_BYTES = 512 * 1024;

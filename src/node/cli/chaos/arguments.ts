@@ -3,7 +3,7 @@
 import { parseMicros } from '#terminal/text/duration.ts';
 import { FAULT_MIXES } from '#analysis/chaos/fault-plans/mix.ts';
 import { BROKEN_RULES, type BrokenRule } from '#base/broken-rule.ts';
-import { PROFILE_CHOICE, profileOf, type EtcdVersion } from '#base/profile.ts';
+import { PROFILE_CHOICE, profileOf, type EtcdVersion } from '#base/etcd-version.ts';
 
 /** A search that can find nothing is not begun. */
 const NO_WHOLE_CLUSTER =

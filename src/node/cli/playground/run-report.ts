@@ -10,8 +10,8 @@ import { COMMANDS_MAX } from '#sim/run/spec.ts';
 import { whyUnreadable } from '#sim/run/scenario-limits.ts';
 import { STEPS_MAX } from '#sim/scenario/load.ts';
 import type { ScenarioProgress } from '#sim/scenario/progress.ts';
-import { runScript } from '#sim/world/script.ts';
-import type { Simulator } from '#sim/world/world.ts';
+import { runScript } from '#sim/simulator/script.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
 
 function isExpectation(line: string): boolean {
   const parsed = parseScenarioLine(line);

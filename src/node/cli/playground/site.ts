@@ -7,7 +7,7 @@ import open from 'open';
 
 import { DEFAULT_HOST_PORT, HOST_PORTS_MAX } from '#base/text/host-ports.ts';
 import type { SiteArguments } from '#node/server/arguments.ts';
-import type { AttachQuery } from '#protocol/attached.ts';
+import type { AttachQuery } from '#protocol/remote.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import { readAccess } from '#node/server/attach/access.ts';
 import { AttachedAnswers } from '#node/server/attach/page-answers.ts';

@@ -1,6 +1,6 @@
 /** `conformance gateway`: recorded random requests to the JSON gateway, one a line; every response must be equal. */
 
-import { isRecord } from '#base/plain.ts';
+import { isRecord } from '#base/serializable.ts';
 import { Lab, labOptions } from '#node/conformance/etcd/lab.ts';
 import { countFiles, filesUnder } from '#node/conformance/etcd/run.ts';
 import type { ConformanceCount } from '#node/conformance/raft/run.ts';

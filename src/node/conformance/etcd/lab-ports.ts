@@ -6,8 +6,8 @@
 import type { Lab } from '#node/conformance/etcd/lab.ts';
 import type { Backend } from '#node/server/connection.ts';
 import { MemberPorts } from '#node/server/ports/member-ports.ts';
-import { ExternalClients } from '#sim/outside/clients.ts';
-import { placesOf } from '#sim/outside/places.ts';
+import { ExternalClients } from '#sim/external-clients/clients.ts';
+import { placesOf } from '#sim/external-clients/places.ts';
 
 /** Virtual time that follows each input: enough for a write to be committed and answered. */
 const SERVE_MICROS = 15_000;

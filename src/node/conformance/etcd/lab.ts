@@ -5,15 +5,15 @@
 
 import { lex } from '#terminal/text/lexer.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
-import type { SimCommand } from '#terminal/world-command.ts';
-import { profileOfVersion } from '#base/profile.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
+import { profileOfVersion } from '#base/etcd-version.ts';
 import { MICROS_PER_SECOND, simTime } from '#base/brand.ts';
 import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
-import { performWork } from '#sim/state/node-host.ts';
+import { performWork } from '#sim/state/member-host.ts';
 import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec } from '#sim/run/spec.ts';
-import { isRunning } from '#sim/state/world-core.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { isRunning } from '#sim/state/sim-state.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 
 /** What a process said and how it ended. */
 export interface ProcessOutput {

@@ -3,7 +3,7 @@
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
 
-import type { AttachQuery } from '#protocol/attached.ts';
+import type { AttachQuery } from '#protocol/remote.ts';
 
 /** A trusted CA and a client certificate, in PEM format. */
 export interface Access {

@@ -3,7 +3,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { fromUtf8, utf8 } from '#base/bytes.ts';
-import { ATTACH_PATH, ATTACHED_PATH, readWithBytes, textWithBytes, type AttachAnswer, type RealCluster } from '#protocol/attached.ts';
+import { ATTACH_PATH, ATTACHED_PATH, readWithBytes, textWithBytes, type AttachAnswer, type RealCluster } from '#protocol/remote.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import { readArguments } from '#node/server/arguments.ts';
 import { AttachedAnswers } from '#node/server/attach/page-answers.ts';

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
 import { KVService } from '#etcd/api/rpc.ts';
 import { skipIfMissing } from '#base/testing/skip.ts';
-import type { RealCluster } from '#protocol/attached.ts';
+import type { RealCluster } from '#protocol/remote.ts';
 import { ANSWER_BYTES_MAX } from '#runtime/remote/gateway.ts';
 import { readData } from '#runtime/remote/read-data.ts';
 import { RealClusterReader } from '#runtime/remote/real-cluster.ts';

@@ -3,7 +3,7 @@
 import { request as requestPlain } from 'node:http';
 import { request as requestSecure } from 'node:https';
 
-import type { RemoteFailure } from '#protocol/attached.ts';
+import type { RemoteFailure } from '#protocol/remote.ts';
 import { ResponseBuffer, timedOut, type GatewayAnswer, type GatewayQuestion } from '#runtime/remote/gateway.ts';
 import type { Access } from '#node/server/attach/access.ts';
 

@@ -9,7 +9,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import * as v from 'valibot';
 
 import type { Bytes } from '#base/bytes.ts';
-import { ATTACH_PATH, ATTACHED_PATH, readWithBytes, textWithBytes, type AttachAnswer, type AttachQuery } from '#protocol/attached.ts';
+import { ATTACH_PATH, ATTACHED_PATH, readWithBytes, textWithBytes, type AttachAnswer, type AttachQuery } from '#protocol/remote.ts';
 import { readEndpoints } from '#runtime/remote/endpoints.ts';
 import { answerAbout, type Question } from '#runtime/remote/answer.ts';
 import type { RealClusterReader } from '#runtime/remote/real-cluster.ts';

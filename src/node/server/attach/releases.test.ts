@@ -6,7 +6,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 
 import { fromUtf8 } from '#base/bytes.ts';
-import { PROFILES } from '#base/profile.ts';
+import { PROFILES } from '#base/etcd-version.ts';
 import { readData } from '#runtime/remote/read-data.ts';
 import { runLine } from '#runtime/remote/run-line.ts';
 import { readerFrom } from '#node/server/attach/gateway.ts';

@@ -13,7 +13,7 @@ import { serveSite } from '#node/server/page/site.ts';
 import { refusalOf } from '#node/server/page/access.ts';
 import { PageConnection } from '#node/server/page/page-connection.ts';
 import { GrpcClient } from '#node/server/testing/grpc-client.ts';
-import { textFromTab } from '#sim/outside/wire.ts';
+import { textFromTab } from '#sim/external-clients/wire.ts';
 
 const SECRET = 'a'.repeat(32);
 const ends: (() => unknown)[] = [];

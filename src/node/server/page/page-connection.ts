@@ -10,10 +10,10 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 
 import { hostPortsFrom } from '#base/text/host-ports.ts';
-import type { MemberAddress, MemberPlace } from '#sim/outside/places.ts';
-import { readFromTab, textToTab, type FromTab, type ToTab } from '#sim/outside/wire.ts';
-import type { ExternalListener } from '#sim/outside/clients.ts';
-import { externalLine } from '#sim/outside/input.ts';
+import type { MemberAddress, MemberPlace } from '#sim/external-clients/places.ts';
+import { readFromTab, textToTab, type FromTab, type ToTab } from '#sim/external-clients/wire.ts';
+import type { ExternalListener } from '#sim/external-clients/clients.ts';
+import { externalLine } from '#sim/external-clients/input.ts';
 import type { Backend } from '#node/server/connection.ts';
 import { refusalOf } from '#node/server/page/access.ts';
 import { withHostAddresses } from '#node/server/ports/host-addresses.ts';

@@ -10,8 +10,8 @@ import { methodByPath } from '#etcd/api/rpc.ts';
 import type { CallEvent } from '#terminal/program.ts';
 import { fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { endpointOf } from '#base/text/member-urls.ts';
-import type { ExternalInput } from '#sim/outside/input.ts';
-import type { MemberAddress } from '#sim/outside/places.ts';
+import type { ExternalInput } from '#sim/external-clients/input.ts';
+import type { MemberAddress } from '#sim/external-clients/places.ts';
 import type { Backend } from '#node/server/connection.ts';
 
 type MapUrls = (urls: readonly string[]) => readonly string[];

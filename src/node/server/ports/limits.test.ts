@@ -11,7 +11,7 @@ import { CALLS_MAX, Connection, type Backend } from '#node/server/connection.ts'
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
 import { MemberPort } from '#node/server/ports/member-port.ts';
 import { GrpcClient } from '#node/server/testing/grpc-client.ts';
-import type { ExternalListener } from '#sim/outside/clients.ts';
+import type { ExternalListener } from '#sim/external-clients/clients.ts';
 
 const backendThat = (onInput: (listener: ExternalListener) => void): Backend => ({
   connect: (_about, listener) => ({ send: () => onInput(listener), close: () => undefined, isSilent: () => false }),

@@ -3,7 +3,7 @@
  * clients.
  */
 
-import type { MemberPlace } from '#sim/outside/places.ts';
+import type { MemberPlace } from '#sim/external-clients/places.ts';
 import type { Backend } from '#node/server/connection.ts';
 import { MemberPort } from '#node/server/ports/member-port.ts';
 

@@ -2,7 +2,7 @@
 
 import { freeClientPort } from '#node/server/ports/free-ports.ts';
 import { HeadlessCluster, type HeadlessEnd } from '#node/server/headless.ts';
-import type { RunOptionsInput } from '#terminal/world-command.ts';
+import type { RunOptionsInput } from '#terminal/sim-command.ts';
 
 export interface TestCluster {
   readonly endpoints: readonly string[];

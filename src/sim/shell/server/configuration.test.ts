@@ -1,7 +1,7 @@
 /** Flags, variables and configuration files as people write them; the texts are those of real etcd 3.5.16. */
 
 import { expect, it } from 'vitest';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const lab = new ShellFixture();
 lab.line('play kill all');

@@ -1,7 +1,7 @@
 /** What runbooks do with data directories; each line gave the same with real etcd 3.5.16. */
 
 import { expect, it } from 'vitest';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const START = 'etcd --data-dir lib/d 2> /dev/null & sleep 1';
 const STOP = 'kill $!; wait';

@@ -7,8 +7,8 @@ import type { InspectQuery } from '#etcd/server/contract/step.ts';
 import type { JobWait } from '#sim/conditions/waits.ts';
 import { DATABASE, folderOf, MEMBER_FOLDER, type DirectoryFile } from '#sim/files/member-files.ts';
 import { listWithin } from '#sim/files/member-listing.ts';
-import type { SimMember } from '#sim/state/slot.ts';
-import { isRunning } from '#sim/state/world-core.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import { isRunning } from '#sim/state/sim-state.ts';
 
 export interface Place {
   readonly slot: SimMember;

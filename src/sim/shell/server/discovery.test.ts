@@ -1,7 +1,7 @@
 /** `--discovery` and `--discovery-srv`, as etcd 3.5.16 answers them. */
 
 import { describe, expect, it } from 'vitest';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const URL = 'http://127.0.0.1:2379/v2/keys/discovery/tok';
 const member = (i: number, flags: string, host = '127.0.0.1'): string =>

@@ -11,7 +11,7 @@ import type { Discovery, Registry } from '#terminal/etcd-flags/discovery-flags.t
 import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { formatId, memberIdOf } from '#etcd/server/contract/ids.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { urlAt } from '#sim/state/endpoint.ts';
 import type { Files } from '#sim/state/files.ts';
 

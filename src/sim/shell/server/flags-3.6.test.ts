@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defaultRunOptions } from '#sim/run/options.ts';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 /** Texts of the source of etcd 3.6.14. */
 describe('the etcd command of 3.6', () => {

@@ -1,7 +1,7 @@
 /** Answers of a real etcd 3.5.16 with version 2 of the gateway. */
 
 import { expect, it } from 'vitest';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const lab = new ShellFixture({ newerGateway: true });
 const post = (path: string, body: string, header: string): string =>

@@ -1,7 +1,7 @@
 /** `etcdctl make-mirror` between two clusters of a run. What comes of it was recorded from etcd 3.5.16. */
 
 import { describe, expect, it } from 'vitest';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const OTHER =
   'etcd --name other --listen-client-urls http://127.0.0.1:3379 --advertise-client-urls http://127.0.0.1:3379 --listen-peer-urls http://127.0.0.1:3380 ' +

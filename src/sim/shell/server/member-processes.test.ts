@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 it('a script finds the processes of members, and signals them', () => {
   const lab = new ShellFixture({ nodes: 3 });

@@ -2,7 +2,7 @@
 
 import { launchWords } from '#terminal/launch-line.ts';
 import type { MemberProcess } from '#terminal/shell/host.ts';
-import { isRunning, type SimState } from '#sim/state/world-core.ts';
+import { isRunning, type SimState } from '#sim/state/sim-state.ts';
 
 /** Far above the numbers of a shell's jobs. */
 const FIRST_PID = 900_000;

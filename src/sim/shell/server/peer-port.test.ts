@@ -1,7 +1,7 @@
 /** What real etcd 3.5.16 and 3.4.23 answer at their peer ports. */
 
 import { expect, it } from 'vitest';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const lab = new ShellFixture();
 const older = new ShellFixture({ profile: '3.4.23' });

@@ -5,7 +5,7 @@ import type { ServerLine } from '#terminal/etcd-flags/start.ts';
 import { addressOf } from '#terminal/etcd-flags/tolerated.ts';
 import type { ServerCommand } from '#terminal/shell/host.ts';
 import type { MemberConfig } from '#etcd/server/contract/step.ts';
-import { isFrom, type EtcdVersion } from '#base/profile.ts';
+import { isFrom, type EtcdVersion } from '#base/etcd-version.ts';
 
 const DEFAULT_NAME =
   "it isn't recommended to use default name, please set a value for --name. Note that etcd might run into issue when multiple members have the same default name";

@@ -1,7 +1,7 @@
 /** What a member of 3.6 and its etcdctl say while they run; texts of the source of 3.6.14. */
 
 import { expect, it } from 'vitest';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 import { defaultRunOptions } from '#sim/run/options.ts';
 
 const start = (flags = ''): string => `etcd ${flags} 2> log & sleep 3`;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 /** A machine whose ports are free: the run's own member was killed. */
 function freeLab(options: ConstructorParameters<typeof ShellFixture>[0] = {}): ShellFixture {

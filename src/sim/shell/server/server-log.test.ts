@@ -8,7 +8,7 @@ import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
 import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
 import { logText } from '#sim/shell/server/server-log.ts';
 import { REFERENCE_3_4, REFERENCE_3_5 } from '#sim/testing/reference-log.ts';
-import { Simulator } from '#sim/world/world.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
 
 const at = (ms: number, command: TimedCommand['command']): TimedCommand => ({ at: ms * 1000, command });
 const ENDPOINTS = '127.0.0.1:2379,127.0.0.1:2479,127.0.0.1:2579';

@@ -1,7 +1,7 @@
 /** TLS as people meet it: texts are those of etcd 3.5.16, its etcdctl and curl 7.88 with the same files. */
 
 import { describe, expect, it } from 'vitest';
-import { ShellFixture } from '#sim/testing/shell-lab.ts';
+import { ShellFixture } from '#sim/testing/shell-fixture.ts';
 
 const HTTPS = '--listen-client-urls=https://127.0.0.1:2379 --advertise-client-urls=https://127.0.0.1:2379';
 

@@ -22,7 +22,7 @@ import {
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
 import { EMPTY_BYTES, fromUtf8, utf8 } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 
 interface Scale {
   readonly keys: number;

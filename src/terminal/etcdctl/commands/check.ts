@@ -6,7 +6,7 @@
 import { CompactionRequest, DefragmentRequest, DeleteRangeRequest, PutRequest, RangeRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { utf8 } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { goQuote } from '#base/text/go-quote.ts';
 import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import { prefixEnd } from '#terminal/etcdctl/kv-ops.ts';

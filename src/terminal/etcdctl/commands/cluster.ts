@@ -13,7 +13,7 @@ import {
 } from '#etcd/api/gen/rpc.ts';
 import { ClusterService, MaintenanceService } from '#etcd/api/rpc.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, loginAgain } from '#terminal/etcdctl/connection/connect.ts';
 import { field, outputFormat, printHeader, printJson, printMessage, printRest, idField } from '#terminal/etcdctl/output/display.ts';

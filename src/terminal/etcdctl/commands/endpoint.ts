@@ -15,7 +15,7 @@ import { ClusterService, KVService, MaintenanceService } from '#etcd/api/rpc.ts'
 import { utf8 } from '#base/bytes.ts';
 import { formatDuration } from '#base/text/go-duration.ts';
 import { goQuote } from '#base/text/go-quote.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';
 import { connect, loginAgain, loginAtEach, prepare } from '#terminal/etcdctl/connection/connect.ts';
 import { field, notSupported, outputFormat, printHeader, printJson } from '#terminal/etcdctl/output/display.ts';

@@ -1,7 +1,7 @@
 /** etcdctl put, get, del, compaction. */
 
 import type { Bytes } from '#base/bytes.ts';
-import { isFrom, type EtcdVersion } from '#base/profile.ts';
+import { isFrom, type EtcdVersion } from '#base/etcd-version.ts';
 import { CompactionRequest } from '#etcd/api/gen/rpc.ts';
 import { KVService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';

@@ -30,7 +30,7 @@ import {
 import { parseGoInt } from '#terminal/etcdctl/flags.ts';
 import { jsonObject, leaseHex } from '#terminal/etcdctl/output/go-text.ts';
 import { enterPhase, call, errorText, exit, Exit, fail, flagBool, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 
 /** The one argument of a command as a lease id. */
 function leaseArgument(ctx: ScriptContext, missing: string): bigint {

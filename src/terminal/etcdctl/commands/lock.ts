@@ -1,7 +1,7 @@
 /** etcdctl lock and elect. */
 
 import { bytesOfText, textOfBytes, type Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { RangeRequest, WatchCreateRequest, WatchRequest, type RangeResponse } from '#etcd/api/gen/rpc.ts';
 import { KVService, WatchService } from '#etcd/api/rpc.ts';
 import { childError } from '#terminal/etcdctl/connection/child-end.ts';

@@ -1,6 +1,6 @@
 /** etcdctl alarm … and defrag. */
 
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 import { AlarmRequest, AlarmRequest_AlarmAction, AlarmType, DefragmentRequest, type AlarmResponse } from '#etcd/api/gen/rpc.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import { formatDuration } from '#base/text/go-duration.ts';

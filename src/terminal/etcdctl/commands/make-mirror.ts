@@ -39,8 +39,8 @@ import {
   type ScriptContext,
 } from '#terminal/etcdctl/script.ts';
 import { bytesOfText, concatBytes, type Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
-import { isFrom } from '#base/profile.ts';
+import type { Serializable } from '#base/serializable.ts';
+import { isFrom } from '#base/etcd-version.ts';
 
 const COUNT_TIMER = 1;
 const COUNT_MICROS = 30_000_000;

@@ -4,8 +4,8 @@
  */
 
 import { commandAt, type Command } from '#terminal/etcdctl/command.ts';
-import type { Serializable } from '#base/plain.ts';
-import { releaseOf, type EtcdVersion } from '#base/profile.ts';
+import type { Serializable } from '#base/serializable.ts';
+import { releaseOf, type EtcdVersion } from '#base/etcd-version.ts';
 
 /** A program as each release has it. */
 export type Releases = Readonly<Record<EtcdVersion, Command>>;

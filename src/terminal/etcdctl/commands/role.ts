@@ -19,7 +19,7 @@ import { connect } from '#terminal/etcdctl/connection/connect.ts';
 import { field, outputFormat, printHeader, printMessage, printRest } from '#terminal/etcdctl/output/display.ts';
 import { keyRange, prefixEnd } from '#terminal/etcdctl/kv-ops.ts';
 import { exit, Exit, fail, must, type Script, type ScriptContext } from '#terminal/etcdctl/script.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 
 function* roleAdd(ctx: ScriptContext): Script {
   const [name = ''] = exactly(ctx, 1, 'role add command requires role name as its argument');

@@ -1,7 +1,7 @@
 /** etcdctl snapshot …: a member's backend as a file of the machine. */
 
-import type { Serializable } from '#base/plain.ts';
-import { isFrom, type EtcdVersion } from '#base/profile.ts';
+import type { Serializable } from '#base/serializable.ts';
+import { isFrom, type EtcdVersion } from '#base/etcd-version.ts';
 import { SnapshotRequest, SnapshotResponse } from '#etcd/api/gen/rpc.ts';
 import { MaintenanceService } from '#etcd/api/rpc.ts';
 import type { Command } from '#terminal/etcdctl/command.ts';

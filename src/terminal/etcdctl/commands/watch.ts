@@ -4,7 +4,7 @@
  */
 
 import { bytesOfText, textOfBytes, type Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import { WatchCreateRequest, WatchRequest, WatchResponse } from '#etcd/api/gen/rpc.ts';
 import { WatchService } from '#etcd/api/rpc.ts';
 import { Code, ERRORS, type ApiError } from '#etcd/api/errors.ts';

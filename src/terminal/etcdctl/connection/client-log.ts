@@ -7,7 +7,7 @@ import { codeName, type ApiError } from '#etcd/api/errors.ts';
 import { calendar } from '#terminal/text/dates.ts';
 import type { UnaryCall } from '#terminal/etcdctl/connection/client.ts';
 import type { ProgramStart } from '#terminal/program.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 
 const LEVELS: ReadonlySet<string> = new Set(['debug', 'info', 'warn']);
 

@@ -9,7 +9,7 @@ import { readHidden } from '#terminal/etcdctl/connection/hidden-input.ts';
 import type { LoginContext } from '#terminal/etcdctl/connection/run-state.ts';
 import { readOffer } from '#terminal/etcdctl/connection/secure.ts';
 import { stampOf } from '#terminal/etcdctl/connection/client-log.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 import { refuseShadowed } from '#terminal/etcdctl/connection/shadowed.ts';
 import { lookUpService, ZONE_FILE, ZONE_HINT } from '#terminal/dns-zone.ts';
 import { fromUtf8 } from '#base/bytes.ts';

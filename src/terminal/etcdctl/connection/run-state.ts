@@ -1,7 +1,7 @@
 /** What a running command consists of: plain data from step to step. */
 
 import type { Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import type { FileAnswer } from '#terminal/file-request.ts';
 import type { ProgramEffect } from '#terminal/program.ts';
 import type { UnaryCall } from '#terminal/etcdctl/connection/client.ts';

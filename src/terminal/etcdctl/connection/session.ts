@@ -4,7 +4,7 @@
  */
 
 import { bytesOfText, concatBytes, type Bytes } from '#base/bytes.ts';
-import type { Serializable } from '#base/plain.ts';
+import type { Serializable } from '#base/serializable.ts';
 import {
   Compare,
   Compare_CompareTarget,

@@ -8,7 +8,7 @@ import { METHODS } from '#etcd/api/rpc.ts';
 import type { MessageCodec } from '#etcd/api/wire.ts';
 import { goJson, hexBytes, messageJson, type Json, hexId, leaseHex } from '#terminal/etcdctl/output/go-text.ts';
 import { Exit, fail, flagBool, flagString, type ScriptContext } from '#terminal/etcdctl/script.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 
 export type Format = 'simple' | 'json' | 'fields' | 'table' | 'protobuf';
 

@@ -4,7 +4,7 @@
  */
 
 import type { ScriptContext } from '#terminal/etcdctl/script.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 
 /** Draws the bar. @param passed seconds since the first of the things that are counted; none if seconds are counted */
 export function showBar(ctx: ScriptContext, done: number, total: number, passed?: number): void {

@@ -1,7 +1,7 @@
 /** snapshot status and restore, of etcdctl up to 3.4 and of etcdutl: they need no member, only files. */
 
 import type { LaunchMember } from '#terminal/launch.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 import { field, notSupported, outputFormat, printJson } from '#terminal/etcdctl/output/display.ts';
 import type { RestoreAnswer } from '#terminal/restore-request.ts';
 import { file } from '#terminal/etcdctl/file-ask.ts';

@@ -6,7 +6,7 @@
 import { logsSteps, stampOf } from '#terminal/etcdctl/connection/client-log.ts';
 import { humanSize } from '#terminal/etcdctl/output/go-text.ts';
 import type { ScriptContext } from '#terminal/etcdctl/script.ts';
-import { isFrom } from '#base/profile.ts';
+import { isFrom } from '#base/etcd-version.ts';
 
 function log(ctx: ScriptContext, fields: Readonly<Record<string, string | undefined>>): void {
   if (logsSteps(ctx.start)) ctx.stderr(`${JSON.stringify({ level: 'info', ts: stampOf(ctx.start, ctx.start.now), ...fields })}\n`);

@@ -7,7 +7,7 @@ import { AwkStreams } from '#terminal/shell/awk/streams.ts';
 import { awkTokens, trouble, unescape } from '#terminal/shell/awk/tokens.ts';
 import { fromExternal } from '#terminal/shell/awk/values.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import type { ExecContext } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { loginEnvironment } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';

@@ -4,7 +4,7 @@ import type { AwkMemory } from '#terminal/shell/awk/memory.ts';
 import type { AwkTarget } from '#terminal/shell/awk/parse.ts';
 import { trouble } from '#terminal/shell/awk/tokens.ts';
 import { numberOf, split, textOf } from '#terminal/shell/awk/values.ts';
-import { print, type ExecContext } from '#terminal/shell/frame.ts';
+import { print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { spend } from '#terminal/shell/loop.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { openSink } from '#terminal/shell/redirect.ts';

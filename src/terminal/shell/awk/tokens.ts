@@ -2,7 +2,7 @@
 
 import { textOfBytes } from '#base/bytes.ts';
 import { mergeRawBytes } from '#base/text/byte-escapes.ts';
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 
 export interface AwkToken {
   readonly type: 'number' | 'string' | 'match' | 'name' | 'call' | 'operator';

@@ -1,6 +1,6 @@
 /** Values of awk: texts, numbers, texts of the input that look like numbers, and what was never set. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { regexOf } from '#terminal/shell/regex/regex.ts';
 import { format, general } from '#terminal/shell/tools/format.ts';
 import { textOfBytes } from '#base/bytes.ts';

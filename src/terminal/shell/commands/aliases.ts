@@ -2,7 +2,7 @@
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { inSingleQuotes, quoteWords } from '#base/text/shell-quote.ts';
 

@@ -1,13 +1,13 @@
 /** Commands that change the shell itself: directories, variables, control. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath, HOME } from '#terminal/file-request.ts';
 import { alias, unalias } from '#terminal/shell/commands/aliases.ts';
 import { idle, readOptions, splitAssignments, unsupported } from '#terminal/shell/commands/options.ts';
 import { read } from '#terminal/shell/commands/read.ts';
 import { SHELL_HELP } from '#terminal/shell/commands/shell-help.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { print } from '#terminal/shell/frame.ts';
+import { print } from '#terminal/shell/exec-context.ts';
 import { afterProblem } from '#terminal/shell/problem.ts';
 import { filesMatching } from '#terminal/shell/words/expand.ts';
 import { numberIn, unsetItem } from '#terminal/shell/words/numbers.ts';

@@ -1,6 +1,6 @@
 /** A command that is part of the shell. */
 
-import type { ExecContext } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
 
 /** Gives the exit code. @param name the word that it was called by */

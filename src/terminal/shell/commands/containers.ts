@@ -4,9 +4,9 @@
 
 import { unsupported } from '#terminal/shell/commands/options.ts';
 import { inSingleQuotes } from '#base/text/shell-quote.ts';
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { printError, type ExecContext, print } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
 
 /** Options that take a word. */

@@ -1,9 +1,9 @@
 /** Commands that declare variables. Arrays are declared before these run (`words/assign.ts`). */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { print, type ExecContext } from '#terminal/shell/frame.ts';
+import { print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { exportedFunction, makeLocal, meant, namesWith, ownArray, setVariable, variable, type ShellState } from '#terminal/shell/state.ts';
 import { DECLARING_LOCALLY } from '#terminal/shell/words/assign.ts';
 import { integerIn } from '#terminal/shell/words/numbers.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { printError } from '#terminal/shell/frame.ts';
+import { printError } from '#terminal/shell/exec-context.ts';
 
 export const THERE = 'etcd, etcdctl and etcdutl are here already';
 

@@ -1,11 +1,11 @@
 /** Jobs: `jobs`, `fg`, `bg`, `wait`, `kill`, `disown`. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { membersOf } from '#terminal/shell/commands/process-commands.ts';
 import { deliveredAs, signalCode, signalName, signalScript } from '#terminal/shell/commands/traps.ts';
-import { printError, print } from '#terminal/shell/frame.ts';
+import { printError, print } from '#terminal/shell/exec-context.ts';
 import { jobLine, type Job } from '#terminal/shell/jobs.ts';
 import { Interrupted } from '#terminal/shell/task.ts';
 import { SHELL_PID } from '#terminal/shell/state.ts';

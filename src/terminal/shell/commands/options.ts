@@ -3,7 +3,7 @@
  * be harmless by its nature; docs/shell.md says which are, and why.
  */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 
 export interface Options {

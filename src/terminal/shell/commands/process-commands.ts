@@ -1,9 +1,9 @@
 /** `ps`, `pgrep` and `pidof`: the processes of the members. Those of a shell stand in `jobs`. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { print, type ExecContext } from '#terminal/shell/frame.ts';
+import { print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import type { MemberProcess } from '#terminal/shell/host.ts';
 import { regexOf } from '#terminal/shell/regex/regex.ts';
 import { SHELL_PID } from '#terminal/shell/state.ts';

@@ -1,10 +1,10 @@
 /** `read`: a line of the input, cut into variables. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { NAME } from '#terminal/shell/commands/declare.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { print, type ExecContext } from '#terminal/shell/frame.ts';
+import { print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { putArray, setVariable, variable } from '#terminal/shell/state.ts';
 import { readLine } from '#terminal/shell/streams.ts';

@@ -2,9 +2,9 @@
 
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { ShellArray } from '#terminal/shell/words/arrays.ts';
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { printError } from '#terminal/shell/frame.ts';
+import { printError } from '#terminal/shell/exec-context.ts';
 import { putArray, setVariable, variable } from '#terminal/shell/state.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { textOfBytes } from '#base/bytes.ts';

@@ -6,7 +6,7 @@ import { flagList, USAGE } from '#terminal/etcd-flags/help.ts';
 import { loadingLine, prepare, startFromFile, type Preparation, type ServerStart } from '#terminal/etcd-flags/start.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { sentence } from '#terminal/shell/words/file-words.ts';
-import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { environment } from '#terminal/shell/state.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';
 

@@ -1,9 +1,9 @@
 /** `set`, `shopt`, `umask` and `ulimit`: the shell's settings and its arguments. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { printError, print } from '#terminal/shell/frame.ts';
+import { printError, print } from '#terminal/shell/exec-context.ts';
 import { PLAIN_AMPERSAND } from '#terminal/shell/words/parameter.ts';
 import { quoteWord } from '#base/text/shell-quote.ts';
 

@@ -1,9 +1,9 @@
 /** `trap`: what a script does when it ends or is interrupted. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { print, type ExecContext } from '#terminal/shell/frame.ts';
+import { print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { ExitShell } from '#terminal/shell/leave.ts';
 import { endFed } from '#terminal/shell/redirect.ts';
 import { Interrupted, type Task } from '#terminal/shell/task.ts';

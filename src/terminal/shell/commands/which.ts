@@ -2,7 +2,7 @@
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { printError, print } from '#terminal/shell/frame.ts';
+import { printError, print } from '#terminal/shell/exec-context.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 
 /** @param isOwn whether a name is a command of the shell */

@@ -1,11 +1,11 @@
 /** Commands that run another command: sudo, env, nohup, time, timeout, watch, sh. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, splitAssignments } from '#terminal/shell/commands/options.ts';
 import { SET_LETTERS, setOptions } from '#terminal/shell/commands/set-options.ts';
-import { printError, type ExecContext, print } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import { empty, openFile } from '#terminal/shell/redirect.ts';
 import { guarded } from '#terminal/shell/problem.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';

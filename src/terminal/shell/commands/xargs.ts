@@ -1,7 +1,7 @@
 /** `xargs`: the words of the input as arguments of a command. Commands run one after the other, whatever `-P` says. */
 
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { printError, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';

@@ -1,6 +1,6 @@
 /** Regular expressions of the shell and its tools. Of the leftmost matches POSIX takes the longest, Perl the first. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { beginningOf } from '#terminal/shell/regex/beginning.ts';
 import { Compiled, type Dialect } from '#terminal/shell/regex/compile.ts';
 import { Search, widthAt, type Marks } from '#terminal/shell/regex/search.ts';

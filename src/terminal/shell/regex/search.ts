@@ -4,7 +4,7 @@
  * would reach them: all work is counted.
  */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { Compiled, Step } from '#terminal/shell/regex/compile.ts';
 
 const WORK_MAX = 40_000_000;

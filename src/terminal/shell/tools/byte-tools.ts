@@ -1,11 +1,11 @@
 /** Tools that make bytes: seq, yes, base64. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { spend } from '#terminal/shell/loop.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { print } from '#terminal/shell/frame.ts';
+import { print } from '#terminal/shell/exec-context.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { openInputs } from '#terminal/shell/tools/inputs.ts';
 import { textOfBytes, type Bytes } from '#base/bytes.ts';

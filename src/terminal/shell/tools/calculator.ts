@@ -1,9 +1,9 @@
 /** `bc` and `expr`: numbers for scripts. bc keeps decimals as POSIX says: a quotient has `scale` of them. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { printError, print } from '#terminal/shell/frame.ts';
+import { printError, print } from '#terminal/shell/exec-context.ts';
 import { extendedOf, regexOf } from '#terminal/shell/regex/regex.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { openInputs } from '#terminal/shell/tools/inputs.ts';

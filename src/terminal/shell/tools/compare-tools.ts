@@ -1,10 +1,10 @@
 /** Tools that hold files against each other: diff, comm, join, cmp. */
 
 import { diffArrays, structuredPatch } from 'diff';
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { printError, type ExecContext, print } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { linesOf, openInputs } from '#terminal/shell/tools/inputs.ts';

@@ -1,10 +1,10 @@
 /** Tools that copy, or put inputs together: dd, paste. */
 
 import { resolvePath } from '#terminal/file-request.ts';
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { openSink } from '#terminal/shell/redirect.ts';
 import { readSome, type Sink } from '#terminal/shell/streams.ts';

@@ -3,7 +3,7 @@
 import type { FolderEntry } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { print } from '#terminal/shell/frame.ts';
+import { print } from '#terminal/shell/exec-context.ts';
 import { walk, walkIfThere } from '#terminal/shell/tools/file-tools.ts';
 import { scaled, sizeOf } from '#terminal/shell/tools/size-tools.ts';
 import { isExcluded } from '#terminal/shell/words/pattern.ts';

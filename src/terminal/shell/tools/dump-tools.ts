@@ -2,7 +2,7 @@
 
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported, type Options } from '#terminal/shell/commands/options.ts';
-import { print } from '#terminal/shell/frame.ts';
+import { print } from '#terminal/shell/exec-context.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { openInputs } from '#terminal/shell/tools/inputs.ts';
 import { textOfBytes, toHex, type Bytes } from '#base/bytes.ts';

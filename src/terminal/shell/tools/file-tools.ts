@@ -1,6 +1,6 @@
 /** Tools that change files: rm, mkdir, rmdir, touch, mktemp. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import {
   fileFailure,
   resolvePath,
@@ -16,7 +16,7 @@ import { environment } from '#terminal/shell/state.ts';
 import { readLine } from '#terminal/shell/streams.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
 import { sentence } from '#terminal/shell/words/file-words.ts';
-import { printError, type ExecContext, print } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { EMPTY_BYTES } from '#base/bytes.ts';
 import { dateOf } from '#terminal/text/date-words.ts';

@@ -3,10 +3,10 @@
  * `-exec`.
  */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { extendedOf, regexOf } from '#terminal/shell/regex/regex.ts';
 import { sentence } from '#terminal/shell/words/file-words.ts';
 import { matchesPattern } from '#terminal/shell/words/pattern.ts';

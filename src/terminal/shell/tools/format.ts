@@ -1,6 +1,6 @@
 /** What echo and printf print. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { decodeAnsiQuoted } from '#terminal/text/ansi-quote.ts';
 import { bytesOfText, concatBytes, utf8, type Bytes } from '#base/bytes.ts';
 

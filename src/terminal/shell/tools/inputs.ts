@@ -2,7 +2,7 @@
 
 import { resolvePath } from '#terminal/file-request.ts';
 import { sentence } from '#terminal/shell/words/file-words.ts';
-import { printError, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { Pipe } from '#terminal/shell/pipe.ts';
 import { specialFile } from '#terminal/shell/special-files.ts';
 import { readAll } from '#terminal/shell/streams.ts';

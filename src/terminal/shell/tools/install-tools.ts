@@ -4,7 +4,7 @@ import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { THERE } from '#terminal/shell/commands/explained.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { printError } from '#terminal/shell/frame.ts';
+import { printError } from '#terminal/shell/exec-context.ts';
 
 const place: ShellCommand = function* (frame, args, tool) {
   const {

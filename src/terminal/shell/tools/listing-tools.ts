@@ -3,7 +3,7 @@
 import type { FolderEntry } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { ask, entryOf, fullPath, walk } from '#terminal/shell/tools/file-tools.ts';
 import { unescape } from '#terminal/shell/tools/format.ts';

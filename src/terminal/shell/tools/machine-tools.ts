@@ -1,12 +1,12 @@
 /** Tools about the machine and time: sleep, date, clear, uname, sha256sum and the like. Time is the run's. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { idle, readOptions, type Options } from '#terminal/shell/commands/options.ts';
 import { isListening } from '#terminal/shell/special-files.ts';
-import { printError, print } from '#terminal/shell/frame.ts';
+import { printError, print } from '#terminal/shell/exec-context.ts';
 import { readAll, readLine } from '#terminal/shell/streams.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';
 import { formatDate } from '#terminal/text/dates.ts';

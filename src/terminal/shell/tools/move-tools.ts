@@ -1,10 +1,10 @@
 /** `cp` and `mv`. */
 
 import type { FileAnswer } from '#terminal/file-request.ts';
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, type Options } from '#terminal/shell/commands/options.ts';
-import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { ask, changedAt, entryOf, fullPath, isAllowed, lastName, setTime } from '#terminal/shell/tools/file-tools.ts';
 import { exists } from '#terminal/shell/tools/whole-file.ts';

@@ -9,7 +9,7 @@ import { readOptions, unsupported, type Options } from '#terminal/shell/commands
 import { calendar } from '#terminal/text/dates.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { openDevice } from '#terminal/shell/words/chance.ts';

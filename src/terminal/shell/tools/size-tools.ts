@@ -3,10 +3,10 @@
  */
 
 import { resolvePath } from '#terminal/file-request.ts';
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { print } from '#terminal/shell/frame.ts';
+import { print } from '#terminal/shell/exec-context.ts';
 import { readAll } from '#terminal/shell/streams.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
 import { writeWhole } from '#terminal/shell/tools/whole-file.ts';

@@ -3,7 +3,7 @@
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { THERE } from '#terminal/shell/commands/explained.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { printError } from '#terminal/shell/frame.ts';
+import { printError } from '#terminal/shell/exec-context.ts';
 
 const OF_CURL = {
   T: '-m',

@@ -1,8 +1,8 @@
 /** A file as a whole: whether it is there, and writing it at once. */
 
 import { resolvePath } from '#terminal/file-request.ts';
-import { CommandError } from '#terminal/shell/command-problem.ts';
-import type { ExecContext } from '#terminal/shell/frame.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
+import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { sentence } from '#terminal/shell/words/file-words.ts';
 import type { Bytes } from '#base/bytes.ts';

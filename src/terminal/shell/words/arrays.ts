@@ -3,7 +3,7 @@
  * order in which they came, where bash has that of a hash.
  */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 
 /** Value of one variable, or of one item, characters. */
 export const VALUE_LENGTH_MAX = 4 * 1024 * 1024;

@@ -3,13 +3,13 @@
  */
 
 import { mergeRawBytes } from '#base/text/byte-escapes.ts';
-import { CommandError, EndingProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
 import { parse, type ArrayValue, type Assignment, type Command, type Word } from 'unbash';
 import { readOptions } from '#terminal/shell/commands/options.ts';
 import { ShellArray } from '#terminal/shell/words/arrays.ts';
 import { expandOne, expandWords, itemKey } from '#terminal/shell/words/expand.ts';
 import { integerIn, keyIn } from '#terminal/shell/words/numbers.ts';
-import type { ExecContext } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { arrayNamed, makeLocal, ownArray, putArray, setVariable, variable } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
 

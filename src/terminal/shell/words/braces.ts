@@ -1,6 +1,6 @@
 /** `{a,b}` and `{1..5}`: one word becomes several, before anything else is expanded. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { parse, type Word } from 'unbash';
 
 const WORDS_MAX = 100_000;

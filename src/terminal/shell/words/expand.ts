@@ -1,12 +1,12 @@
 /** Expansion of words: braces, variables, `$(…)`, `$((…))`, splitting, file names. In the order of POSIX, 2.6. */
 
-import { CommandError, EndingProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
 import type { ArithmeticExpression, ParameterExpansionPart, Word, WordPart } from 'unbash';
 import { HOME, resolvePath } from '#terminal/file-request.ts';
 import { writtenOut } from '#terminal/shell/words/arithmetic.ts';
 import { expandBraces } from '#terminal/shell/words/braces.ts';
 import { randomNumber } from '#terminal/shell/words/chance.ts';
-import type { ExecContext } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { evaluated, integerIn, keyIn, numberIn } from '#terminal/shell/words/numbers.ts';
 import { applyOperation } from '#terminal/shell/words/parameter.ts';
 import { isPattern, matchesPattern, patternFlags, patternOf, textOf, type PatternPiece } from '#terminal/shell/words/pattern.ts';

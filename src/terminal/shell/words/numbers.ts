@@ -1,11 +1,11 @@
 /** Numbers in a shell whose words are expanded already: `let`, indexes of arrays, and what `$((…))` comes to. */
 
-import { CommandError, EndingProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
 import { parse, type ArithmeticExpression } from 'unbash';
 import { ArithmeticProblem, evaluate } from '#terminal/shell/words/arithmetic.ts';
 import { randomNumber } from '#terminal/shell/words/chance.ts';
 import type { ShellArray } from '#terminal/shell/words/arrays.ts';
-import type { ExecContext } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { arrayNamed, ownArray, setVariable, variable, endingCode } from '#terminal/shell/state.ts';
 
 /** A number in words that are expanded already, such as of `let`. */

@@ -1,8 +1,8 @@
 /** `${name…}`: defaults, lengths, cuts and replacements. */
 
-import { CommandError, EndingProblem } from '#terminal/shell/command-problem.ts';
+import { CommandError, EndingProblem } from '#terminal/shell/command-error.ts';
 import type { ParameterOperation, Word } from 'unbash';
-import type { ExecContext } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { patternFlags, patternOf, patternRegex, textOf, type PatternPiece } from '#terminal/shell/words/pattern.ts';
 import { endingCode, setVariable } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';

@@ -1,12 +1,12 @@
 /** `[[ … ]]`, and the `test` and `[` commands. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { TestExpression, Word } from 'unbash';
 import { resolvePath } from '#terminal/file-request.ts';
 import { regexOf } from '#terminal/shell/regex/regex.ts';
 import { isDevice } from '#terminal/shell/words/chance.ts';
 import { expandOne, expandPattern, expandParts } from '#terminal/shell/words/expand.ts';
-import type { ExecContext } from '#terminal/shell/frame.ts';
+import type { ExecContext } from '#terminal/shell/exec-context.ts';
 import { matchesPattern, patternFlags } from '#terminal/shell/words/pattern.ts';
 import { ShellArray } from '#terminal/shell/words/arrays.ts';
 import { arrayNamed, putArray, variable, type ShellState } from '#terminal/shell/state.ts';

@@ -4,10 +4,10 @@
  */
 
 import type { JSX } from 'react';
-import type { BookmarkView, BranchView } from '#protocol/conductor.ts';
+import type { BookmarkView, BranchView } from '#protocol/controller.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { LogCell, MemberView } from '#protocol/frame.ts';
-import type { FlightRecord, SpaceTimeData } from '#protocol/history.ts';
+import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
 import { chineseIncident } from '#analysis/incident/messages/zh.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { englishIncident } from '#analysis/incident/messages/en.ts';
@@ -21,13 +21,13 @@ import { BundleDrawing, MessageDrawing, MessageGlyph } from '#web/features/clust
 import { placeMessages, type MessageForm } from '#web/features/cluster/drawing/message-place.ts';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import { spaceTimeScene } from '#web/features/space-time/drawing/space-time-scene.ts';
-import { clusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
-import { crownAbove } from '#web/features/cluster/drawing/stage-shape.ts';
+import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { decidedScene } from '#web/features/timeline/drawing/decided-scene.ts';
-import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TapeDrawing.tsx';
-import { timelineScene } from '#web/features/timeline/drawing/tape-scene.ts';
-import { timelineStrip } from '#web/features/timeline/drawing/tape-strip.ts';
-import { TimelineStripDrawing } from '#web/features/timeline/drawing/TapeStripDrawing.tsx';
+import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
+import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
+import { timelineStrip } from '#web/features/timeline/drawing/timeline-strip.ts';
+import { TimelineStripDrawing } from '#web/features/timeline/drawing/TimelineStripDrawing.tsx';
 import { sampleIncident } from '#web/shared/testing/sample-incident.ts';
 import { sampleMember, sampleMembers, sampleMessage } from '#web/shared/testing/samples.ts';
 

@@ -6,19 +6,19 @@ import { ErrorBoundary, LazyPart } from '#web/shared/components/ErrorBoundary.ts
 import { Header } from '#web/app/layout/Header.tsx';
 import { HintRow } from '#web/app/layout/HintRow.tsx';
 import { LogCard } from '#web/features/log/LogCard.tsx';
-import { LiveAnnouncer } from '#web/app/layout/Narrator.tsx';
+import { LiveAnnouncer } from '#web/app/layout/LiveAnnouncer.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { Splitter } from '#web/shared/components/Splitter.tsx';
 import { DropPlace } from '#web/features/share/OpenFile.tsx';
-import { ClusterViewCard } from '#web/features/cluster/StageCard.tsx';
-import { TimelineCard } from '#web/features/timeline/TapeCard.tsx';
+import { ClusterViewCard } from '#web/features/cluster/ClusterViewCard.tsx';
+import { TimelineCard } from '#web/features/timeline/TimelineCard.tsx';
 import { WordCard } from '#web/shared/glossary/WordCard.tsx';
 import { useKeyboard } from '#web/shared/commands/use-keyboard.ts';
 import { useSteadyPress } from '#web/shared/hooks/use-steady-press.ts';
 import { NARROW } from '#web/shared/hooks/use-media.ts';
 import { isPanelOpen } from '#web/shared/commands/panels.ts';
 
-const SidePanel = lazy(async () => ({ default: (await import('#web/app/layout/Rail.tsx')).SidePanel }));
+const SidePanel = lazy(async () => ({ default: (await import('#web/app/layout/SidePanel.tsx')).SidePanel }));
 const Terminal = lazy(async () => ({ default: (await import('#web/features/terminal/Terminal.tsx')).Terminal }));
 const RequestBar = lazy(async () => ({ default: (await import('#web/features/client/RequestBar.tsx')).RequestBar }));
 const HelpDialog = lazy(async () => ({ default: (await import('#web/app/layout/HelpDialog.tsx')).HelpDialog }));
@@ -258,7 +258,7 @@ export function App(): JSX.Element {
       </ErrorBoundary>
       <main className={side ? 'work work-with-side' : 'work'}>
         <div className="column">
-          <ErrorBoundary className="card failed-stage">
+          <ErrorBoundary className="card failed-cluster-view">
             <ClusterViewCard />
           </ErrorBoundary>
           <Below />
@@ -268,7 +268,7 @@ export function App(): JSX.Element {
       <ErrorBoundary className="failed-hints">
         <HintRow />
       </ErrorBoundary>
-      <ErrorBoundary className="failed-tape">
+      <ErrorBoundary className="failed-timeline">
         <Foot />
       </ErrorBoundary>
       <Overlays />

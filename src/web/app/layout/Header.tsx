@@ -1,10 +1,10 @@
 /** The page's head: its name, the run, the headline, and what concerns the page itself. */
 
 import type { JSX } from 'react';
-import { phraseText, type RichText } from '#web/i18n/phrase.ts';
-import { situationOf } from '#web/i18n/situation.ts';
+import { phraseText, type RichText } from '#web/i18n/rich-text.ts';
+import { situationOf } from '#web/i18n/cluster-summary.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
-import { RichTextView } from '#web/shared/glossary/PhraseText.tsx';
+import { RichTextView } from '#web/shared/glossary/RichTextView.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useFittingType } from '#web/shared/hooks/use-fitting-type.ts';
 
@@ -90,7 +90,7 @@ export function Header(): JSX.Element {
       </nav>
       {mode === 'embed' && <EmbedTools />}
       {mode === 'room' && (
-        <CommandButton id="room" className="text-button room-leave" aria-label={words.header.leaveRoom}>
+        <CommandButton id="room" className="text-button presentation-leave" aria-label={words.header.leaveRoom}>
           ×
         </CommandButton>
       )}

@@ -3,7 +3,7 @@
 import { useState, type JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
-import { crownAbove } from '#web/features/cluster/drawing/stage-shape.ts';
+import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
 import { COMMANDS, PAGE_COMMANDS } from '#web/shared/commands/page-commands.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';

@@ -4,7 +4,7 @@
  */
 
 import { useEffect, useRef, useState, type SubmitEvent, type JSX } from 'react';
-import { DEFAULT_PROFILE, isFrom, profileOf, type EtcdVersion } from '#base/profile.ts';
+import { DEFAULT_PROFILE, isFrom, profileOf, type EtcdVersion } from '#base/etcd-version.ts';
 import { newLine, type NewClusterInput } from '#web/store/command-lines.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

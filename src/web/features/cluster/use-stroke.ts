@@ -3,7 +3,7 @@
 import { useRef, useState, type PointerEvent } from 'react';
 import { linkLine, partitionLine } from '#web/store/command-lines.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
-import type { ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { readStroke, type StrokeMeaning } from '#web/features/cluster/drawing/stroke.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import { pointOn } from '#web/shared/hooks/pointer-place.ts';

@@ -1,7 +1,7 @@
 /** Asks when the outcome of a beat was decided, and has the answer beside the lesson. */
 
 import type { JSX } from 'react';
-import type { AskedOutcome } from '#protocol/why/decided.ts';
+import type { AskedOutcome } from '#protocol/explain/decided.ts';
 import type { Frame } from '#protocol/frame.ts';
 import type { DecidedQuestion } from '#protocol/lesson.ts';
 import { AskDecided, DecidedPanel } from '#web/features/analysis/explain/Decided.tsx';

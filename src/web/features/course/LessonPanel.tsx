@@ -36,7 +36,7 @@ function Taken(): JSX.Element | undefined {
 /** One bar for each beat. */
 function LessonSteps({ beat, beats }: Pick<LessonView, 'beat' | 'beats'>): JSX.Element {
   return (
-    <div className="lesson-beats" aria-hidden>
+    <div className="lesson-steps" aria-hidden>
       {Array.from({ length: beats }, (_, i) => (
         <i key={i} data-at={i < beat ? 'seen' : i === beat ? 'here' : 'ahead'} />
       ))}

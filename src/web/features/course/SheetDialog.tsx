@@ -84,7 +84,7 @@ function Sheet({ sheet }: { readonly sheet: LessonSheet }): JSX.Element {
         </div>
         <QrPicture text={link} label={words.linkQr} />
       </header>
-      <ol className="sheet-beats">
+      <ol className="sheet-steps">
         {beats.map((beat, i) => (
           <Row key={i} beat={beat} />
         ))}

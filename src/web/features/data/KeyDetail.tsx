@@ -9,7 +9,7 @@ import { PutForm } from '#web/features/data/parts/PutForm.tsx';
 import { useDataMessages, useFlags, useLines } from '#web/features/data/parts/use-data.ts';
 import { useValue } from '#web/features/data/parts/use-keys.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';
-import { DescriptionList } from '#web/shared/components/Facts.tsx';
+import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 
 type Format = 'text' | 'json' | 'hex';
 

@@ -1,7 +1,7 @@
 /** Behind the data views may stand a cluster that only etcd's own calls reach: what it cannot do is not offered. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
-import type { SimController } from '#protocol/conductor.ts';
+import type { SimController } from '#protocol/controller.ts';
 import { DATA_VIEWS, viewsOf } from '#protocol/data/data-view.ts';
 import type { ClusterAnswer, ClusterRow, DataFlags } from '#protocol/data/data.ts';
 import { createPlayground } from '#web/store/playground.ts';

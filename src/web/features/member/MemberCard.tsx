@@ -2,13 +2,13 @@
 
 import type { JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
-import type { ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
-import type { MemberShape } from '#web/features/cluster/drawing/stage-shape.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';
 import { memberStatus } from '#web/features/member/member-status.ts';
-import { DescriptionList } from '#web/shared/components/Facts.tsx';
+import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 
 const CARD = { width: 256, height: 226, gap: 30 } as const;
 

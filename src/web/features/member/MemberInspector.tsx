@@ -1,7 +1,7 @@
 /** Inside a member: its state and queues, its disk, its log and its metrics. What is closed is not asked for. */
 
 import { useState, type JSX, type ReactNode } from 'react';
-import type { LogLevelName, MemberInspection } from '#protocol/why/member-inspection.ts';
+import type { LogLevelName, MemberInspection } from '#protocol/explain/member-inspection.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { bytesText } from '#web/i18n/en/cluster/inspect.ts';
 import { useActions, useMessages } from '#web/shared/hooks/playground-context.ts';
@@ -9,7 +9,7 @@ import { useAnswer } from '#web/shared/hooks/use-answer.ts';
 import { useInspectMessages } from '#web/shared/text/inspect-words.ts';
 import '#web/features/member/inspector.css';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
-import { DescriptionList } from '#web/shared/components/Facts.tsx';
+import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 
 function Section({ title, children }: { readonly title: string; readonly children: () => ReactNode }): JSX.Element {
   const [open, setOpen] = useState(false);

@@ -11,7 +11,7 @@ import { MemberActions } from '#web/features/member/MemberCard.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { memberStatus } from '#web/features/member/member-status.ts';
 import { TableHead } from '#web/shared/components/TableHead.tsx';
-import { DescriptionList } from '#web/shared/components/Facts.tsx';
+import { DescriptionList } from '#web/shared/components/DescriptionList.tsx';
 
 function Timer({ timer, words }: { readonly timer: NonNullable<MemberView['timer']>; readonly words: LocaleMessages }): JSX.Element {
   const now = useNow(true);

@@ -1,7 +1,7 @@
 /** What can be done to a member: to its process, its disk, its clock, and where it is to die. */
 
 import type { Frame, MemberView } from '#protocol/frame.ts';
-import type { MemberVerb } from '#web/store/actions/tools.ts';
+import type { MemberVerb } from '#web/store/actions/action-context.ts';
 import { memberLine } from '#web/store/command-lines.ts';
 import type { Playground } from '#web/store/playground.ts';
 import { MEMBER_VERBS } from '#web/shared/commands/member-verbs.ts';

@@ -11,7 +11,7 @@ import { entryGroups, keyEntries } from '#web/features/menus/data-menu.ts';
 import { memberGroups, partGroups } from '#web/features/menus/member-menu.ts';
 import { why, type MenuGroups } from '#web/shared/menu/menu-entry.ts';
 import { clientGroups, linkGroups, messageGroups } from '#web/features/menus/network-menu.ts';
-import { presetEntries, clusterViewGroups } from '#web/features/menus/stage-menu.ts';
+import { presetEntries, clusterViewGroups } from '#web/features/menus/cluster-view-menu.ts';
 
 export interface MenuContent {
   readonly title: string;

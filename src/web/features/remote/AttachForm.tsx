@@ -1,7 +1,7 @@
 /** The form for a real cluster's endpoints and credentials. */
 
 import { useState, type JSX, type SubmitEvent } from 'react';
-import type { AttachAnswer, AttachQuery } from '#protocol/attached.ts';
+import type { AttachAnswer, AttachQuery } from '#protocol/remote.ts';
 import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
 import { TextField } from '#web/shared/components/TextField.tsx';
 import '#web/features/remote/attached.css';

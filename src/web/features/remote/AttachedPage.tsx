@@ -1,7 +1,7 @@
 /** The page of a real cluster: its ring, what its members tell, what was seen of them, and its data. */
 
 import { useEffect, useMemo, useRef, useState, type JSX } from 'react';
-import type { RealCluster } from '#protocol/attached.ts';
+import type { RealCluster } from '#protocol/remote.ts';
 import type { DataSource } from '#protocol/data/data.ts';
 import { chineseAttached } from '#web/i18n/zh-CN/page/attached.ts';
 import { englishAttached } from '#web/i18n/en/page/attached.ts';
@@ -11,7 +11,7 @@ import { PageTools } from '#web/features/remote/PageTools.tsx';
 import { leaderOf } from '#web/features/remote/real-frame.ts';
 import { RealMembers, Troubles, Warnings } from '#web/features/remote/RealMembers.tsx';
 import { RealRing } from '#web/features/remote/RealRing.tsx';
-import { EMPTY_TIMELINE, withEarlier, withSample, type SampleStore, type SampleHistory } from '#web/features/remote/seen-tape.ts';
+import { EMPTY_TIMELINE, withEarlier, withSample, type SampleStore, type SampleHistory } from '#web/features/remote/sample-history.ts';
 import { SeenTimeline } from '#web/features/remote/SeenTimeline.tsx';
 import { DataViews } from '#web/features/data/DataViews.tsx';
 import { ErrorBoundary } from '#web/shared/components/ErrorBoundary.tsx';

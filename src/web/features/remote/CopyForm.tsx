@@ -2,7 +2,7 @@
 
 import { useState, type JSX, type SubmitEvent } from 'react';
 import { utf8 } from '#base/bytes.ts';
-import type { CopyAnswer, CopyQuery } from '#protocol/attached.ts';
+import type { CopyAnswer, CopyQuery } from '#protocol/remote.ts';
 import { COPY_BYTES_MAX, COPY_KEYS_MAX } from '#protocol/data/snapshot.ts';
 import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
 import { sizeText } from '#web/shared/text/size-text.ts';

@@ -1,7 +1,7 @@
 /** The start page of `real.html`, where the browser connects to a cluster directly. */
 
 import type { JSX } from 'react';
-import type { AttachAnswer, AttachQuery } from '#protocol/attached.ts';
+import type { AttachAnswer, AttachQuery } from '#protocol/remote.ts';
 import { chineseAttached } from '#web/i18n/zh-CN/page/attached.ts';
 import { englishAttached } from '#web/i18n/en/page/attached.ts';
 import { AttachForm } from '#web/features/remote/AttachForm.tsx';

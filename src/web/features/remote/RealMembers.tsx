@@ -1,7 +1,7 @@
 /** The members' status as a table, and the list of endpoints that fail. */
 
 import type { JSX } from 'react';
-import type { RealCluster, RealMember } from '#protocol/attached.ts';
+import type { RealCluster, RealMember } from '#protocol/remote.ts';
 import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
 import { missingQuorum, nameIn, stateOf } from '#web/features/remote/real-frame.ts';
 import { sizeText } from '#web/shared/text/size-text.ts';

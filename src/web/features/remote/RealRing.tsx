@@ -1,10 +1,10 @@
 /** The members of a real cluster on a ring, with role and term. */
 
 import type { JSX } from 'react';
-import type { RealCluster } from '#protocol/attached.ts';
+import type { RealCluster } from '#protocol/remote.ts';
 import { MemberDrawing } from '#web/features/cluster/drawing/MemberDrawing.tsx';
 import { ringAngle, ringPoint } from '#web/features/cluster/drawing/ring-layout.ts';
-import { crownAbove } from '#web/features/cluster/drawing/stage-shape.ts';
+import { crownAbove } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
 import { nameIn, realMemberView, stateOf } from '#web/features/remote/real-frame.ts';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';

@@ -2,7 +2,7 @@
 
 import type { JSX } from 'react';
 import type { RemoteMessages } from '#web/i18n/en/page/attached.ts';
-import type { Change, SampleHistory } from '#web/features/remote/seen-tape.ts';
+import type { Change, SampleHistory } from '#web/features/remote/sample-history.ts';
 
 /** A longer interval between two samples is reported as a gap. */
 const GAP_MILLIS_MIN = 6000;
@@ -49,7 +49,7 @@ export function SeenTimeline({ tape: { samples, changes }, shown, onShow, words 
   const show = (next: number): void => onShow(next >= last ? undefined : samples[next]?.at);
   const place = new Map(samples.map(({ at }, each) => [at, each]));
   return (
-    <section className="card seen-tape" aria-label={words.title}>
+    <section className="card seen-timeline" aria-label={words.title}>
       <div className="watcher-head">
         <h2>{words.title}</h2>
         <output className="mono">{words.sample(timeText(sample.at), index + 1, samples.length)}</output>

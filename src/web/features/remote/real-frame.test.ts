@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { RealCluster } from '#protocol/attached.ts';
+import type { RealCluster } from '#protocol/remote.ts';
 import { missingQuorum } from '#web/features/remote/real-frame.ts';
 
 const STATUS = { version: '3.5.16', term: 2, index: 1, applied: 1, revision: 1, dbSize: 0, dbSizeInUse: 0, quota: undefined };

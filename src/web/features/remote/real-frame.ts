@@ -3,7 +3,7 @@
  * report is left empty.
  */
 
-import type { RealCluster, RealMember } from '#protocol/attached.ts';
+import type { RealCluster, RealMember } from '#protocol/remote.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
 

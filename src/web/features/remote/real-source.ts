@@ -1,6 +1,6 @@
 /** A real cluster as the source of the data views. */
 
-import type { RealCluster } from '#protocol/attached.ts';
+import type { RealCluster } from '#protocol/remote.ts';
 import type { AnswerTo, AuthQuery, ClusterAnswer, ClusterQuery, DataAnswer, DataQuery, DataSource } from '#protocol/data/data.ts';
 import { leaderOf, nameIn, stateOf } from '#web/features/remote/real-frame.ts';
 

@@ -1,7 +1,7 @@
 /** A history that somebody brought: whether an order explains it, and the operations that show it. */
 
 import { useMemo, type JSX } from 'react';
-import { HISTORY_MODELS, type HistoryAnswer } from '#protocol/why/client-history.ts';
+import { HISTORY_MODELS, type HistoryAnswer } from '#protocol/explain/client-history.ts';
 import type { HistoryState } from '#web/store/state.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';

@@ -17,8 +17,8 @@ import { mermaidText } from '#web/features/share/drawing/mermaid-text.ts';
 import { shivizText } from '#web/features/share/drawing/shiviz-text.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import { sensitiveInRunFile } from '#web/store/run-file-content.ts';
-import type { SharedRun } from '#web/store/actions/tools.ts';
-import type { SpaceTimeData } from '#protocol/history.ts';
+import type { SharedRun } from '#web/store/actions/action-context.ts';
+import type { SpaceTimeData } from '#protocol/space-time.ts';
 import '#web/shared/styles/share.css';
 
 /** Virtual time before the shown instant that goes into a diagram, µs. */

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import type { Frame } from '#protocol/frame.ts';
-import type { SpaceTimeData } from '#protocol/history.ts';
+import type { SpaceTimeData } from '#protocol/space-time.ts';
 import { newestQuestion } from '#web/shared/hooks/newest-question.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 

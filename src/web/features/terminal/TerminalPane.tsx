@@ -7,7 +7,7 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { NARROW, PHONE, useMedia } from '#web/shared/hooks/use-media.ts';
 import { SilentMember } from '#web/features/terminal/SilentMember.tsx';
 import { KeyBar } from '#web/features/terminal/KeyBar.tsx';
-import { PausedNotice } from '#web/features/terminal/StandingTime.tsx';
+import { PausedNotice } from '#web/features/terminal/PausedNotice.tsx';
 import { TerminalAnnouncer } from '#web/features/terminal/TerminalAnnouncer.tsx';
 import { useTyping, type Typing } from '#web/features/terminal/use-typing.ts';
 import { CommandLine } from '#web/shared/glossary/CommandLine.tsx';

@@ -1,7 +1,7 @@
 /** The bookmarks of the run: the way to each, its name, and how to be rid of it. */
 
 import type { JSX } from 'react';
-import type { BookmarkView } from '#protocol/conductor.ts';
+import type { BookmarkView } from '#protocol/controller.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { NameField } from '#web/features/timeline/NameField.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

@@ -1,7 +1,7 @@
 /** The branches of the run: where each began, how far it goes, and the way there. */
 
 import type { JSX } from 'react';
-import type { BranchView } from '#protocol/conductor.ts';
+import type { BranchView } from '#protocol/controller.ts';
 import { BookmarkList } from '#web/features/timeline/BookmarkList.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { NameField } from '#web/features/timeline/NameField.tsx';

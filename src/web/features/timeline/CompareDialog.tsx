@@ -5,7 +5,7 @@
 
 import { useEffect, useState, type JSX } from 'react';
 import type { BranchComparison, ComparedMember, Difference, MemberComparison, TraceLine } from '#protocol/branch-comparison.ts';
-import type { BranchView } from '#protocol/conductor.ts';
+import type { BranchView } from '#protocol/controller.ts';
 import { branchLanes } from '#web/features/timeline/drawing/branch-lanes.ts';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

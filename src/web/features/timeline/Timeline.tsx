@@ -2,8 +2,8 @@
 
 import { useMemo, useRef, type JSX, type KeyboardEvent, type PointerEvent } from 'react';
 import { decidedScene } from '#web/features/timeline/drawing/decided-scene.ts';
-import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TapeDrawing.tsx';
-import { litInstants, timelineInstantAt, timelineScene } from '#web/features/timeline/drawing/tape-scene.ts';
+import { TIMELINE_ROWS, TimelineDrawing } from '#web/features/timeline/drawing/TimelineDrawing.tsx';
+import { litInstants, timelineInstantAt, timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { useNow } from '#web/shared/hooks/use-now.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { pointOn } from '#web/shared/hooks/pointer-place.ts';
@@ -61,7 +61,7 @@ export function Timeline({ width }: { readonly width: number }): JSX.Element {
   };
   return (
     <div
-      className="tape-slider"
+      className="timeline-slider"
       role="slider"
       tabIndex={0}
       aria-label={words.transport.scrub}

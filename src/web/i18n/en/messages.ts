@@ -1,7 +1,7 @@
 /** The page in English. The Chinese catalogue has this one's type: a key that one of them lacks does not compile. */
 
 import type { FeedItem } from '#protocol/feed.ts';
-import type { Notice } from '#protocol/conductor.ts';
+import type { Notice } from '#protocol/controller.ts';
 import type { ProcessStatus, MemberRole, MessageView, PeerProgress } from '#protocol/frame.ts';
 import { englishFact, englishList } from '#web/i18n/en/cluster/facts.ts';
 import { englishHints } from '#web/i18n/en/page/hints.ts';
@@ -16,11 +16,11 @@ import { englishViews } from '#web/i18n/en/page/views.ts';
 import { englishControls } from '#web/i18n/en/page/controls.ts';
 import { englishGlossary } from '#web/i18n/en/learning/glossary.ts';
 import { englishHeadline } from '#web/i18n/en/page/headline.ts';
-import { englishTold } from '#web/i18n/en/cluster/told.ts';
+import { englishTold } from '#web/i18n/en/cluster/event-captions.ts';
 import type { FactSentence } from '#web/i18n/fact-sentence.ts';
 import { durationText, formatTime } from '#web/i18n/measure.ts';
-import type { RichText } from '#web/i18n/phrase.ts';
-import type { ClusterSummary } from '#web/i18n/situation.ts';
+import type { RichText } from '#web/i18n/rich-text.ts';
+import type { ClusterSummary } from '#web/i18n/cluster-summary.ts';
 
 const ROLES: Readonly<Record<MemberRole, string>> = {
   follower: 'follower',

@@ -2,7 +2,7 @@
 
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import { chineseGlossary } from '#web/i18n/zh-CN/learning/glossary.ts';
-import { chineseTold } from '#web/i18n/zh-CN/cluster/told.ts';
+import { chineseTold } from '#web/i18n/zh-CN/cluster/event-captions.ts';
 import { chineseHints } from '#web/i18n/zh-CN/page/hints.ts';
 import { chineseViews } from '#web/i18n/zh-CN/page/views.ts';
 import { chineseControls } from '#web/i18n/zh-CN/page/controls.ts';

@@ -1,6 +1,6 @@
 /** What can be done to a member, each with its key and the states in which it can be done. */
 
-import type { MemberVerb } from '#web/store/actions/tools.ts';
+import type { MemberVerb } from '#web/store/actions/action-context.ts';
 import type { MemberView } from '#protocol/frame.ts';
 
 interface DeclaredVerb {

@@ -6,7 +6,7 @@
 import type { Playground } from '#web/store/playground.ts';
 import type { SidePanelTab } from '#web/store/saved/preferences.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
-import type { MemberVerb } from '#web/store/actions/tools.ts';
+import type { MemberVerb } from '#web/store/actions/action-context.ts';
 import { selectedMember } from '#protocol/selection.ts';
 import type { PlaybackSpeed } from '#protocol/frame.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';

@@ -20,7 +20,7 @@ function bringIntoView(panel: Panel, narrow: boolean): void {
 
 /** Where the page was scrolled to a panel, what was just done to the cluster is seen. */
 export function bringClusterViewIntoView(): void {
-  document.querySelector('.stage-card')?.scrollIntoView({ block: 'nearest' });
+  document.querySelector('.cluster-view-card')?.scrollIntoView({ block: 'nearest' });
 }
 
 export function togglePanel(playground: Playground, panel: Panel): void {

@@ -67,7 +67,7 @@ export function placeBelow(element: Element): { readonly x: number; readonly y: 
 
 /** Where a menu opens that was asked for by a key: at what has the focus on the stage, or in the middle of it. */
 export function placeOfMenu(): { readonly x: number; readonly y: number } {
-  const stage = document.querySelector('.stage-area');
+  const stage = document.querySelector('.cluster-view-area');
   const focused = document.activeElement;
   if (focused !== null && stage?.contains(focused) === true) return placeBelow(focused);
   return placeBelow(stage?.querySelector('.pressed') ?? stage ?? document.body);

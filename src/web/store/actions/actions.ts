@@ -11,7 +11,7 @@ import { runActions } from '#web/store/actions/run-actions.ts';
 import { takeoverActions } from '#web/store/actions/takeover-actions.ts';
 import { terminalActions } from '#web/store/actions/terminal-actions.ts';
 import { timeActions } from '#web/store/actions/time-actions.ts';
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 
 export const createActions = (tools: ActionContext) => ({
   ...runActions(tools),

@@ -1,6 +1,6 @@
 /** Actions on members, the network and new clusters, and on what is selected of them. */
 
-import type { ActionContext, MemberVerb } from '#web/store/actions/tools.ts';
+import type { ActionContext, MemberVerb } from '#web/store/actions/action-context.ts';
 import { memberLine, newLine, partitionLine, type NewClusterInput } from '#web/store/command-lines.ts';
 import { isSameSelection, selectedMember, type Selection } from '#protocol/selection.ts';
 import { asksFor } from '#web/store/actions/lesson-actions.ts';

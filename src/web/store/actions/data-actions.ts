@@ -1,8 +1,8 @@
 /** Actions of the data views: which is open, the lines that they run, and where they read from. */
 
 import type { AnswerTo, DataQuery, DataSource } from '#protocol/data/data.ts';
-import type { SimController } from '#protocol/conductor.ts';
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { SimController } from '#protocol/controller.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { withRun, type DataState } from '#web/store/data-state.ts';
 import type { DataView } from '#protocol/data/data-view.ts';
 import { withEntered } from '#web/store/terminal/terminal-history.ts';

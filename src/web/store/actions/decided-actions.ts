@@ -2,8 +2,8 @@
  * "When was it decided?": an outcome of the run is asked about, and the answer found beside the cluster, which goes on.
  */
 
-import type { AskedOutcome } from '#protocol/why/decided.ts';
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { AskedOutcome } from '#protocol/explain/decided.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 import type { DecidedState } from '#web/store/state.ts';
 
 export function decidedActions({ env, store }: ActionContext) {

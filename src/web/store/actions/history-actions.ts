@@ -1,7 +1,7 @@
 /** Histories that somebody brings: judged beside the cluster, which goes on. */
 
-import type { HistoryOptions } from '#protocol/why/client-history.ts';
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { HistoryOptions } from '#protocol/explain/client-history.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 
 export function historyActions({ env, store }: ActionContext) {
   let end: (() => void) | undefined;

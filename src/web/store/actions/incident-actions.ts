@@ -5,7 +5,7 @@
 
 import type { IncidentAnswer } from '#analysis/incident/answer.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 
 type Failed = Extract<IncidentAnswer, { readonly type: 'error' }>;

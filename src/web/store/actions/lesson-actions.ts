@@ -1,6 +1,6 @@
 /** Actions on the course and its lessons. What is true in them the engine finds; the page sends what was chosen. */
 
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { LessonSummary, LessonPanel } from '#protocol/lesson.ts';
 import { DEFECT_IDS } from '#protocol/defects.ts';

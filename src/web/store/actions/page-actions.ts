@@ -3,7 +3,7 @@
 import type { MenuTarget, PageMode, PlaygroundState } from '#web/store/state.ts';
 import { FILE_BYTES_MAX, LOG_BYTES_MAX } from '#base/files/problem.ts';
 import type { OpenFileError } from '#protocol/shared-run.ts';
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { NO_PROGRESS, writeProgress } from '#web/store/saved/course-progress.ts';
 import { isProgressFile, joinProgress, readProgressFile } from '#web/store/saved/progress-file.ts';
 import { incidentActions } from '#web/store/actions/incident-actions.ts';

@@ -1,9 +1,9 @@
 /** "Can this happen?": a state is drawn, and answered beside the cluster, which goes on. */
 
-import type { StateSketch } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { drawn } from '#analysis/reachability/examples.ts';
-import type { Answer } from '#analysis/reachability/judge.ts';
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { Answer } from '#analysis/reachability/check.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { isLoadFailure } from '#web/store/load-failure.ts';
 import { presentDrawing } from '#web/store/present-drawing.ts';
 import type { PossibleState } from '#web/store/state.ts';

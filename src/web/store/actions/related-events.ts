@@ -3,7 +3,7 @@
  * answer that comes too late is dropped.
  */
 
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { UNRELATED, type PlaygroundState } from '#web/store/state.ts';
 import { isSameSelection, type Selection } from '#protocol/selection.ts';
 

@@ -1,7 +1,7 @@
 /** Actions of the request form, and questions that the page asks of the run. */
 
-import type { HistoryQuery } from '#protocol/history.ts';
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { HistoryQuery } from '#protocol/space-time.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { requestLine, type RequestInput } from '#web/store/command-lines.ts';
 import { REQUESTS_MAX } from '#web/store/state.ts';
 import { EMPTY_TERMINAL } from '#web/store/terminal/terminal-history.ts';

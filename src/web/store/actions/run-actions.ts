@@ -1,8 +1,8 @@
 /** Actions on the run: opening it, undo, branches, bookmarks, breakpoints, and what the page asks of it. */
 
 import { hostPortOf } from '#base/text/host-ports.ts';
-import type { BootOptions, SimController, LogQuery, Update } from '#protocol/conductor.ts';
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { BootOptions, SimController, LogQuery, Update } from '#protocol/controller.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { readView, type SharedLook } from '#web/store/shared-view.ts';
 import { withUpdate } from '#web/store/updates.ts';
 

@@ -4,7 +4,7 @@
 
 import { isGzip } from '#base/files/is-gzip.ts';
 import { looksLikeBolt } from '#base/files/bolt.ts';
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 
 /** Of a file, which tell what it is, compressed or not. */
 const HEAD_BYTES = 16 * 1024;

@@ -1,7 +1,7 @@
 /** A person decides for a member. What is right the engine finds; the page sends what was chosen. */
 
-import type { ManualAction } from '#base/decision.ts';
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { ManualAction } from '#base/manual-action.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import { withPlayers, type Grade } from '#web/store/takeover-game.ts';
 import type { DecisionPrompt } from '#protocol/takeover.ts';

@@ -1,6 +1,6 @@
 /** Actions of the terminals. */
 
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { withMilestone } from '#web/store/milestones.ts';
 import { EMPTY_TERMINAL, transcriptText, withEntered, type TerminalState } from '#web/store/terminal/terminal-history.ts';
 import { screenOf, withNewTab, withScreen, withoutTab, type TerminalTabs } from '#web/store/terminal/terminal-tabs.ts';

@@ -1,7 +1,7 @@
 /** Actions on time: running, pausing, stepping, looking at an instant, and the pace. */
 
 import type { PlaybackSpeed } from '#protocol/frame.ts';
-import type { ActionContext } from '#web/store/actions/tools.ts';
+import type { ActionContext } from '#web/store/actions/action-context.ts';
 import { stepOf } from '#web/store/state.ts';
 import { withMilestone, type Milestone } from '#web/store/milestones.ts';
 

@@ -3,7 +3,7 @@
  * adds are passed over.
  */
 
-import { fieldsOf } from '#base/plain.ts';
+import { fieldsOf } from '#base/serializable.ts';
 import { mergeChanges } from '#web/store/saved/merge-changes.ts';
 import type { PreferenceStorage } from '#web/store/saved/preferences.ts';
 

@@ -1,6 +1,6 @@
 /** What the page remembers of a visitor: kept in localStorage, validated when read, never trusted. */
 
-import { fieldsOf } from '#base/plain.ts';
+import { fieldsOf } from '#base/serializable.ts';
 import { MILESTONES, type Milestone } from '#web/store/milestones.ts';
 
 export type Language = 'en' | 'zh';

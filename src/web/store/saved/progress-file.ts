@@ -4,7 +4,7 @@
  * is wrong is told, and nothing is taken in.
  */
 
-import { fieldsOf } from '#base/plain.ts';
+import { fieldsOf } from '#base/serializable.ts';
 import { type CourseProgress, type LessonProgress, lessonFrom, LESSONS_MAX } from '#web/store/saved/course-progress.ts';
 
 const MARK = 'etcd-playground course';

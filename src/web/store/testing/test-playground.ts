@@ -1,7 +1,7 @@
 /** For tests: the page's state over a conductor that only notes what it is asked. */
-import type { Environment } from '#web/store/actions/tools.ts';
+import type { Environment } from '#web/store/actions/action-context.ts';
 import { PLAIN_MEMBER } from '#protocol/plain-member.ts';
-import type { SimController, Update } from '#protocol/conductor.ts';
+import type { SimController, Update } from '#protocol/controller.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Frame, MemberView } from '#protocol/frame.ts';
 import { createPlayground, type Playground } from '#web/store/playground.ts';

@@ -1,6 +1,6 @@
 /** Values of jq: their kinds, order, and what operators and formats make of them. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { base64, fromBase64 } from '#base/text/base64.ts';
 import { jsonText, type Json } from '#terminal/shell/tools/jq/json-text.ts';
 import { fromUtf8, utf8 } from '#base/bytes.ts';

@@ -4,7 +4,7 @@
  */
 
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { printError, print, type ExecContext } from '#terminal/shell/frame.ts';
+import { printError, print, type ExecContext } from '#terminal/shell/exec-context.ts';
 import { loginEnvironment } from '#terminal/shell/state.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
@@ -14,7 +14,7 @@ import { parseJq, type JqNode } from '#terminal/shell/tools/jq/jq-parse.ts';
 import { readAll, readLine } from '#terminal/shell/streams.ts';
 import { jsonText, JsonProblem, readJsonTexts, type Json } from '#terminal/shell/tools/jq/json-text.ts';
 import { fromUtf8 } from '#base/bytes.ts';
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { definedFunctions } from '#terminal/shell/tools/jq/jq-defined.ts';
 
 interface Setting {

@@ -3,13 +3,13 @@
  * GNU's, as far as they go.
  */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { resolvePath } from '#terminal/file-request.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
 import { shuf } from '#terminal/shell/tools/text/shuf.ts';
 import { formatDate } from '#terminal/text/dates.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
-import { printError, print } from '#terminal/shell/frame.ts';
+import { printError, print } from '#terminal/shell/exec-context.ts';
 import { loginEnvironment } from '#terminal/shell/state.ts';
 import { readAll, readLine, readSome, writeTo, type Sink } from '#terminal/shell/streams.ts';
 import { echoText, format } from '#terminal/shell/tools/format.ts';

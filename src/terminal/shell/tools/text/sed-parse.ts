@@ -1,6 +1,6 @@
 /** The script of `sed`. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { unsupported } from '#terminal/shell/commands/options.ts';
 import { extendedOf, regexOf, type Regex } from '#terminal/shell/regex/regex.ts';
 import { POSIX_SET } from '#terminal/shell/regex/sets.ts';

@@ -1,8 +1,8 @@
 /** sed as POSIX has it, without `r`, `w` and `l`. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import { readOptions } from '#terminal/shell/commands/options.ts';
-import { type ExecContext, print } from '#terminal/shell/frame.ts';
+import { type ExecContext, print } from '#terminal/shell/exec-context.ts';
 import type { Match } from '#terminal/shell/regex/regex.ts';
 import type { Task } from '#terminal/shell/task.ts';
 import { readAll, readSome } from '#terminal/shell/streams.ts';

@@ -1,9 +1,9 @@
 /** `shuf`: lines, words (`-e`) or numbers (`-i`) in an order that looks like chance. */
 
-import { CommandError } from '#terminal/shell/command-problem.ts';
+import { CommandError } from '#terminal/shell/command-error.ts';
 import type { ShellCommand } from '#terminal/shell/commands/command.ts';
 import { readOptions, unsupported } from '#terminal/shell/commands/options.ts';
-import { print } from '#terminal/shell/frame.ts';
+import { print } from '#terminal/shell/exec-context.ts';
 import { openInputs, readLines } from '#terminal/shell/tools/inputs.ts';
 import { sizeOf } from '#terminal/shell/tools/size-tools.ts';
 import { drawing } from '#terminal/shell/words/chance.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { JSX } from 'react';
-import type { ClientOperation } from '#protocol/why/operations.ts';
+import type { ClientOperation } from '#protocol/explain/operations.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { OPERATIONS, type OperationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
 

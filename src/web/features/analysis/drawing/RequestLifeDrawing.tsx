@@ -1,7 +1,7 @@
 /** The waterfall of a request. What the answer waited for is filled, the rest is outlined. */
 
 import type { JSX } from 'react';
-import type { LifeStage } from '#protocol/why/request-life.ts';
+import type { LifeStage } from '#protocol/explain/request-life.ts';
 import { durationText } from '#web/i18n/measure.ts';
 import { LIFE, type LifeScene } from '#web/features/analysis/drawing/request-life-scene.ts';
 

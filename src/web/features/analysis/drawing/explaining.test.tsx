@@ -1,8 +1,8 @@
 /** The waterfall of a request and the overlapping operations, as geometry and as text. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
-import type { ClientOperation } from '#protocol/why/operations.ts';
-import type { LifeStage, RequestLife } from '#protocol/why/request-life.ts';
+import type { ClientOperation } from '#protocol/explain/operations.ts';
+import type { LifeStage, RequestLife } from '#protocol/explain/request-life.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { linearizationPoints, OPERATIONS, operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
 import { RequestLifeDrawing } from '#web/features/analysis/drawing/RequestLifeDrawing.tsx';

@@ -3,7 +3,7 @@
  * Numbers only.
  */
 
-import type { ClientOperation } from '#protocol/why/operations.ts';
+import type { ClientOperation } from '#protocol/explain/operations.ts';
 
 export const OPERATIONS = { row: 24, bar: 14, axis: 20, labels: 64, laneGap: 8, least: 4 } as const;
 

@@ -1,6 +1,6 @@
 /** The life of a request as a waterfall: a row for each stage, bars by their time since the call. Numbers only. */
 
-import type { LifeStage, LifeStageKind, RequestLife } from '#protocol/why/request-life.ts';
+import type { LifeStage, LifeStageKind, RequestLife } from '#protocol/explain/request-life.ts';
 
 export const LIFE = { row: 22, bar: 10, axis: 22, labels: 158, least: 3 } as const;
 

@@ -1,7 +1,7 @@
 /** "When was it decided?": the button that asks, and the answer. The curve is drawn over the tape. */
 
 import { useEffect, useRef, type JSX } from 'react';
-import type { AskedOutcome, DecidedAnswer, DecidedStep } from '#protocol/why/decided.ts';
+import type { AskedOutcome, DecidedAnswer, DecidedStep } from '#protocol/explain/decided.ts';
 import { chineseDecided } from '#web/i18n/zh-CN/learning/decided.ts';
 import { englishDecided } from '#web/i18n/en/learning/decided.ts';
 import { formatTime } from '#web/i18n/measure.ts';

@@ -4,7 +4,7 @@
  */
 
 import { useMemo, useRef, useState, type JSX, type KeyboardEvent } from 'react';
-import type { LifeStage, RequestLife as Life } from '#protocol/why/request-life.ts';
+import type { LifeStage, RequestLife as Life } from '#protocol/explain/request-life.ts';
 import { durationText } from '#web/i18n/measure.ts';
 import { RequestLifeDrawing } from '#web/features/analysis/drawing/RequestLifeDrawing.tsx';
 import { requestLifeScene } from '#web/features/analysis/drawing/request-life-scene.ts';

@@ -5,7 +5,7 @@
 
 import type { JSX } from 'react';
 import type { Selection } from '#protocol/selection.ts';
-import type { WhyAnswer as Answer, WhyReason } from '#protocol/why/why.ts';
+import type { WhyAnswer as Answer, WhyReason } from '#protocol/explain/why.ts';
 import { formatTime } from '#web/i18n/measure.ts';
 import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
 import { usePointing } from '#web/shared/hooks/use-pointing.ts';

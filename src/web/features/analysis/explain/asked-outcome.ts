@@ -3,10 +3,10 @@
  * about.
  */
 
-import type { AskedOutcome } from '#protocol/why/decided.ts';
+import type { AskedOutcome } from '#protocol/explain/decided.ts';
 import type { TimelineItem } from '#protocol/feed.ts';
 import type { Selection } from '#protocol/selection.ts';
-import type { WhyAnswer } from '#protocol/why/why.ts';
+import type { WhyAnswer } from '#protocol/explain/why.ts';
 
 export function askedOutcome(
   { question }: Pick<WhyAnswer, 'question'>,

@@ -1,7 +1,7 @@
 /** "Can this happen?": one draws a state of a cluster and asks. */
 
 import { useState, type JSX } from 'react';
-import { HOLE, type StateSketch } from '#analysis/reachability/drawing.ts';
+import { HOLE, type StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { drawn, EXAMPLE_NAMES, EXAMPLES } from '#analysis/reachability/examples.ts';
 import { chinesePossible } from '#web/i18n/zh-CN/learning/possible.ts';
 import { englishPossible } from '#web/i18n/en/learning/possible.ts';

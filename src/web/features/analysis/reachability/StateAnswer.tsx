@@ -4,7 +4,7 @@
  */
 
 import { useEffect, useRef, useState, type JSX } from 'react';
-import type { Answer } from '#analysis/reachability/judge.ts';
+import type { Answer } from '#analysis/reachability/check.ts';
 import { comeAlone, type LedRun } from '#analysis/reachability/run.ts';
 import type { englishPossible } from '#web/i18n/en/learning/possible.ts';
 import { useActions } from '#web/shared/hooks/playground-context.ts';

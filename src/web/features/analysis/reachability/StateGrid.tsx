@@ -1,7 +1,7 @@
 /** A drawn state as rows of entries; by keyboard, by mouse and by finger. */
 
 import type { JSX, KeyboardEvent } from 'react';
-import { ENTRIES_MAX, HOLE, TERM_MAX, type StateSketch, type DrawnMember } from '#analysis/reachability/drawing.ts';
+import { ENTRIES_MAX, HOLE, TERM_MAX, type StateSketch, type DrawnMember } from '#analysis/reachability/state-sketch.ts';
 import type { englishPossible } from '#web/i18n/en/learning/possible.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 import {

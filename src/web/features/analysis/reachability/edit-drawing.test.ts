@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { memberLine } from '#analysis/reachability/answer-text.ts';
-import type { StateSketch } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import { drawn } from '#analysis/reachability/examples.ts';
-import { readDrawing } from '#analysis/reachability/read-drawing.ts';
+import { readDrawing } from '#analysis/reachability/read-sketch.ts';
 import {
   withCommitted,
   withDeath,

@@ -8,7 +8,7 @@ import {
   unknownMember,
   type StateSketch,
   type DrawnMember,
-} from '#analysis/reachability/drawing.ts';
+} from '#analysis/reachability/state-sketch.ts';
 
 /** An entry of a member, both counted from 0. */
 export interface Cell {

@@ -5,7 +5,7 @@
 
 import { useMemo, type JSX } from 'react';
 import { SAFETY_GROUPS, type SafetyGroup, type SafetyView } from '#protocol/safety.ts';
-import { OPERATIONS_MAX } from '#protocol/why/operations.ts';
+import { OPERATIONS_MAX } from '#protocol/explain/operations.ts';
 import { OperationsDrawing } from '#web/features/analysis/drawing/OperationsDrawing.tsx';
 import { operationsScene } from '#web/features/analysis/drawing/operations-scene.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';

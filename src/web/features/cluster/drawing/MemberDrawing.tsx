@@ -4,7 +4,7 @@ import { arc } from 'd3';
 import type { JSX } from 'react';
 import type { MemberView } from '#protocol/frame.ts';
 import { round } from '#web/shared/drawing/point.ts';
-import type { MemberShape } from '#web/features/cluster/drawing/stage-shape.ts';
+import type { MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 import { termClass } from '#web/shared/drawing/term-color.ts';
 
 /** From the disc's edge to the middle of the role's ring. */

@@ -1,7 +1,7 @@
 /** Where clients stand: in a column beside the ring, in a row below it, or where a low and narrow stage has room. */
 
 import type { ClientView, MemberView } from '#protocol/frame.ts';
-import { isUser } from '#web/i18n/visitor.ts';
+import { isUser } from '#web/i18n/user.ts';
 import { overlapsLabel } from '#web/features/cluster/drawing/member-label.ts';
 import { round, rounded, towards, type Point } from '#web/shared/drawing/point.ts';
 import { COMPACT_WIDTH, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
@@ -14,8 +14,8 @@ import {
   textBox,
   touchesDisc,
   type Box,
-} from '#web/features/cluster/drawing/stage-boxes.ts';
-import { RING_GAP, type LabelPlace, type MemberShape } from '#web/features/cluster/drawing/stage-shape.ts';
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { RING_GAP, type LabelPlace, type MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** A client at the edge of the stage. */
 export interface ClientShape {

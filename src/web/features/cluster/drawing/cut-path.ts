@@ -7,8 +7,8 @@
 import { labelBoxes, type NamedDisc } from '#web/features/cluster/drawing/member-label.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
 import { ringPoint, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
-import type { Box } from '#web/features/cluster/drawing/stage-boxes.ts';
-import { RING_GAP } from '#web/features/cluster/drawing/stage-shape.ts';
+import type { Box } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { RING_GAP } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** A quadratic curve. */
 export interface CutCurve {

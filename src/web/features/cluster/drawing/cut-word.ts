@@ -5,8 +5,8 @@ import type { CutShape } from '#web/features/cluster/drawing/cut-line.ts';
 import { overlapsLabel } from '#web/features/cluster/drawing/member-label.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import type { RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
-import { crownBox, discBox, overlap, CLUSTER_VIEW_TYPE, textBox, touchesDisc } from '#web/features/cluster/drawing/stage-boxes.ts';
-import { RING_GAP, type MemberShape } from '#web/features/cluster/drawing/stage-shape.ts';
+import { crownBox, discBox, overlap, CLUSTER_VIEW_TYPE, textBox, touchesDisc } from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { RING_GAP, type MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** So far a word moves from the end of its cut at a time, px. */
 const WORD_SHIFT = 18;

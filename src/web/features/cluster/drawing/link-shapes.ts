@@ -2,7 +2,7 @@
 
 import type { Frame, LinkView } from '#protocol/frame.ts';
 import { between, rounded, towards, type Point } from '#web/shared/drawing/point.ts';
-import { RING_GAP, type MemberShape } from '#web/features/cluster/drawing/stage-shape.ts';
+import { RING_GAP, type MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** A link between two members; `severed` in either direction. */
 export interface LinkShape {

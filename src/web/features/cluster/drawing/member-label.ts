@@ -11,8 +11,8 @@ import {
   textBox,
   touchesDisc,
   type Box,
-} from '#web/features/cluster/drawing/stage-boxes.ts';
-import { crownAbove, RING_GAP, type LabelPlace, type MemberShape } from '#web/features/cluster/drawing/stage-shape.ts';
+} from '#web/features/cluster/drawing/cluster-view-boxes.ts';
+import { crownAbove, RING_GAP, type LabelPlace, type MemberShape } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** A member on the ring without its words. */
 interface Disc {

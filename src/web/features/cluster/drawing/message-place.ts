@@ -2,8 +2,8 @@
 
 import type { CrowdView, MessageView } from '#protocol/frame.ts';
 import { aside, between, round, towards, type Point } from '#web/shared/drawing/point.ts';
-import { type ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
-import { RING_GAP } from '#web/features/cluster/drawing/stage-shape.ts';
+import { type ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { RING_GAP } from '#web/features/cluster/drawing/cluster-view-shape.ts';
 
 /** Shapes that messages are drawn with; several kinds share one. */
 export type MessageForm =

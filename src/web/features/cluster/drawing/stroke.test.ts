@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { sampleMembers } from '#web/shared/testing/samples.ts';
 import type { Point } from '#web/shared/drawing/point.ts';
-import { clusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import { clusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 import { pulledLatency, readStroke, strokePath } from '#web/features/cluster/drawing/stroke.ts';
 
 const scene = clusterViewScene({ members: sampleMembers(5), clients: [], links: [], partition: [] }, 1000, 600);

@@ -3,7 +3,7 @@
  */
 
 import type { Point } from '#web/shared/drawing/point.ts';
-import type { ClusterViewScene } from '#web/features/cluster/drawing/stage-scene.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
 
 export type StrokeMeaning =
   /** Two sides; `sides[0]` is the smaller one. */

@@ -1,7 +1,7 @@
 /** What `etcdctl get --prefix … -w json` said: keys that a majority confirmed. */
 
 import { fromBase64 } from '#base/text/base64.ts';
-import { fieldsOf } from '#base/plain.ts';
+import { fieldsOf } from '#base/serializable.ts';
 import type { Bytes } from '#base/bytes.ts';
 import type { StoredKey } from '#protocol/data/data.ts';
 

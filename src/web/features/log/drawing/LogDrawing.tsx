@@ -1,7 +1,7 @@
 /** The log matrix as SVG; to assistive technology it is a table. */
 
 import type { JSX } from 'react';
-import type { RelatedEntry, RelatedSide } from '#protocol/why/why.ts';
+import type { RelatedEntry, RelatedSide } from '#protocol/explain/why.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 import { LOG, type LogCellShape, type LogRowShape, type LogScene } from '#web/features/log/drawing/log-scene.ts';
 import type { FallenCell } from '#web/features/log/drawing/fallen-cells.ts';

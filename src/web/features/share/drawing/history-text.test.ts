@@ -1,6 +1,6 @@
 /** The history as text for other tools. */
 import { describe, expect, it } from 'vitest';
-import type { FlightRecord, SpaceTimeData } from '#protocol/history.ts';
+import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
 import { chinese } from '#web/i18n/zh-CN/messages.ts';
 import { english } from '#web/i18n/en/messages.ts';
 import { concerns } from '#web/features/space-time/drawing/flights-of-selection.ts';

@@ -1,6 +1,6 @@
 /** A stretch of the history as a Mermaid sequence diagram: what a page or a README can carry and draw by itself. */
 
-import type { FlightRecord, SpaceTimeData } from '#protocol/history.ts';
+import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
 /** Messages in one diagram: more would not be read, and Mermaid itself refuses very long ones. The newest are kept. */

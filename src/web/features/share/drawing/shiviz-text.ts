@@ -4,7 +4,7 @@
  * ShiViz's own default.
  */
 
-import type { SpaceTimeData } from '#protocol/history.ts';
+import type { SpaceTimeData } from '#protocol/space-time.ts';
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
 
 /** An event of one lane; a receipt also knows the clock that the message carried. */

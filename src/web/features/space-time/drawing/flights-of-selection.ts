@@ -3,7 +3,7 @@
  * anything else.
  */
 
-import type { FlightRecord } from '#protocol/history.ts';
+import type { FlightRecord } from '#protocol/space-time.ts';
 import type { Selection } from '#protocol/selection.ts';
 
 /** Events by their ids. */

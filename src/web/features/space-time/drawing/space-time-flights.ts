@@ -1,6 +1,6 @@
 /** Messages on the space-time diagram: a line each, or one for those that cannot be told apart. */
 
-import type { FlightRecord } from '#protocol/history.ts';
+import type { FlightRecord } from '#protocol/space-time.ts';
 import { messageForm, type MessageForm } from '#web/features/cluster/drawing/message-place.ts';
 import { round, type Point } from '#web/shared/drawing/point.ts';
 import type { Stretch } from '#web/features/space-time/drawing/space-time-scale.ts';

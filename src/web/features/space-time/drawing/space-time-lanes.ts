@@ -3,7 +3,7 @@
  */
 
 import type { ProcessStatus, MemberRole } from '#protocol/frame.ts';
-import type { SpaceTimeData } from '#protocol/history.ts';
+import type { SpaceTimeData } from '#protocol/space-time.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import type { SpaceTimeScale, Stretch } from '#web/features/space-time/drawing/space-time-scale.ts';
 

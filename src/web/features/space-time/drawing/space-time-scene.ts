@@ -4,7 +4,7 @@
  */
 
 import type { MessageView } from '#protocol/frame.ts';
-import type { SpaceTimeData } from '#protocol/history.ts';
+import type { SpaceTimeData } from '#protocol/space-time.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import {
   bundled,

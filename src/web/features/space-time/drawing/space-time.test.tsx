@@ -1,7 +1,7 @@
 /** The space-time diagram as geometry and as text. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
-import type { FlightRecord, SpaceTimeData } from '#protocol/history.ts';
+import type { FlightRecord, SpaceTimeData } from '#protocol/space-time.ts';
 import { english } from '#web/i18n/en/messages.ts';
 import { SpaceTimeDrawing } from '#web/features/space-time/drawing/SpaceTimeDrawing.tsx';
 import { joinStretches, spaceTimeScale, timeAxis } from '#web/features/space-time/drawing/space-time-scale.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { bandWords, type LinePoints } from '#web/features/timeline/drawing/band-words.ts';
-import { timelineScene } from '#web/features/timeline/drawing/tape-scene.ts';
+import { timelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
 import { english } from '#web/i18n/en/messages.ts';
 
 const SECOND = 1_000_000;

@@ -4,7 +4,7 @@
  */
 
 import type { LocaleMessages } from '#web/i18n/en/messages.ts';
-import type { TimelineBand, TimelineScene } from '#web/features/timeline/drawing/tape-scene.ts';
+import type { TimelineBand, TimelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
 
 /** A line over the tape, px. */
 export type LinePoints = readonly (readonly [x: number, y: number])[];

@@ -4,10 +4,10 @@
  */
 
 import { curveLinear, line, scaleLinear } from 'd3';
-import type { DecidedAnswer, DecidedLine } from '#protocol/why/decided.ts';
+import type { DecidedAnswer, DecidedLine } from '#protocol/explain/decided.ts';
 import { round } from '#web/shared/drawing/point.ts';
 import type { LinePoints } from '#web/features/timeline/drawing/band-words.ts';
-import { TIMELINE_EDGE, timelineDomain } from '#web/features/timeline/drawing/tape-scene.ts';
+import { TIMELINE_EDGE, timelineDomain } from '#web/features/timeline/drawing/timeline-scene.ts';
 
 type Decided = Extract<DecidedAnswer, { readonly type: 'decided' }>;
 

@@ -1,8 +1,8 @@
 /** The words of the inspectors, of a request's life and of the safety panel, in English. */
 
-import type { LifeStage, RequestOutcome } from '#protocol/why/request-life.ts';
-import type { LogLevelName } from '#protocol/why/member-inspection.ts';
-import type { ClientOperation } from '#protocol/why/operations.ts';
+import type { LifeStage, RequestOutcome } from '#protocol/explain/request-life.ts';
+import type { LogLevelName } from '#protocol/explain/member-inspection.ts';
+import type { ClientOperation } from '#protocol/explain/operations.ts';
 import type { SafetyGroup, SafetyProperty } from '#protocol/safety.ts';
 import { ENGLISH_PROPERTIES, type PropertyMessages } from '#web/i18n/en/cluster/properties.ts';
 import { durationText, formatTime } from '#web/i18n/measure.ts';

@@ -1,7 +1,7 @@
 /** Questions and reasons in English sentences, and the words of the panels that show them. */
 
 import type { MessageView } from '#protocol/frame.ts';
-import type { BallotReason, MissingReason, SilenceReason, WhyFact, WhyQuestion } from '#protocol/why/why.ts';
+import type { BallotReason, MissingReason, SilenceReason, WhyFact, WhyQuestion } from '#protocol/explain/why.ts';
 import { englishFact, englishList } from '#web/i18n/en/cluster/facts.ts';
 import { RULE } from '#web/i18n/fact-sentence.ts';
 import { durationText } from '#web/i18n/measure.ts';

@@ -1,6 +1,6 @@
 /** "When was it decided?" on the page, in English. */
 
-import type { AskedOutcome, DecidedLine } from '#protocol/why/decided.ts';
+import type { AskedOutcome, DecidedLine } from '#protocol/explain/decided.ts';
 import type { SafetyProperty } from '#protocol/safety.ts';
 import { formatTime, percentText } from '#web/i18n/measure.ts';
 

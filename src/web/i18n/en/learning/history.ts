@@ -1,6 +1,6 @@
 /** What is said of a history that somebody brought, in English. */
 
-import type { HistoryAnswer, HistoryModel, HistoryPlace } from '#protocol/why/client-history.ts';
+import type { HistoryAnswer, HistoryModel, HistoryPlace } from '#protocol/explain/client-history.ts';
 
 type Judged = Extract<HistoryAnswer, { readonly type: 'judged' }>;
 

@@ -1,6 +1,6 @@
 /** A member that a person decides for, in English: "you" are the member. */
 
-import type { ManualAction, DecisionName, OwnReason, QuestionKind } from '#base/decision.ts';
+import type { ManualAction, DecisionName, OwnReason, QuestionKind } from '#base/manual-action.ts';
 import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 
 /** Several names as one reads them aloud. */

@@ -1,6 +1,6 @@
 /** The page of a real cluster, in English. */
 
-import type { RemoteFailure } from '#protocol/attached.ts';
+import type { RemoteFailure } from '#protocol/remote.ts';
 
 const TROUBLES: Readonly<Record<RemoteFailure, string>> = {
   refused: 'nothing is listening there',

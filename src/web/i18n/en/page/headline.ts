@@ -3,8 +3,8 @@
 import { englishList } from '#web/i18n/en/cluster/facts.ts';
 import { ENGLISH_PROPERTIES } from '#web/i18n/en/cluster/properties.ts';
 import { formatTime } from '#web/i18n/measure.ts';
-import { joinPhrases, say, type RichText } from '#web/i18n/phrase.ts';
-import type { ClusterSummary } from '#web/i18n/situation.ts';
+import { joinPhrases, say, type RichText } from '#web/i18n/rich-text.ts';
+import type { ClusterSummary } from '#web/i18n/cluster-summary.ts';
 
 const are = (names: readonly string[], what: string): RichText => [
   { text: englishList(names), strong: true },

@@ -1,7 +1,7 @@
 /** The words of the inspectors, of a request's life and of the safety panel, in Chinese. */
 
 import { violationInChinese } from '#web/i18n/zh-CN/cluster/violations.ts';
-import type { LifeStage, RequestOutcome } from '#protocol/why/request-life.ts';
+import type { LifeStage, RequestOutcome } from '#protocol/explain/request-life.ts';
 import type { SafetyGroup } from '#protocol/safety.ts';
 import { bytesText, type InspectMessages } from '#web/i18n/en/cluster/inspect.ts';
 import { CHINESE_PROPERTIES } from '#web/i18n/zh-CN/cluster/properties.ts';

@@ -1,7 +1,7 @@
 /** Questions and reasons in Chinese sentences, and the words of the panels that show them. */
 
 import type { MessageView } from '#protocol/frame.ts';
-import type { BallotReason, MissingReason, SilenceReason, WhyFact, WhyQuestion } from '#protocol/why/why.ts';
+import type { BallotReason, MissingReason, SilenceReason, WhyFact, WhyQuestion } from '#protocol/explain/why.ts';
 import { chineseFact, chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import type { WhySentence, ExplainMessages } from '#web/i18n/en/cluster/why.ts';
 import { CHINESE_RULE as RULE, chineseSentence } from '#web/i18n/fact-sentence.ts';

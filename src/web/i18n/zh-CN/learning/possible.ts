@@ -1,7 +1,7 @@
 /** 页面上的“这种状态可能吗？”。 */
 
 import { withoutVote } from '#analysis/reachability/answer-text.ts';
-import type { StateSketch } from '#analysis/reachability/drawing.ts';
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import type { Breach, Place } from '#analysis/reachability/rules.ts';
 import type { englishPossible } from '#web/i18n/en/learning/possible.ts';
 

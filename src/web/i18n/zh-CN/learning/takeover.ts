@@ -1,6 +1,6 @@
 /** A member that a person decides for, in Chinese: “你” is the member. */
 
-import type { ManualAction, DecisionName, OwnReason, QuestionKind } from '#base/decision.ts';
+import type { ManualAction, DecisionName, OwnReason, QuestionKind } from '#base/manual-action.ts';
 import type { DecisionPrompt, VerdictView } from '#protocol/takeover.ts';
 import type { TakeoverMessages } from '#web/i18n/en/learning/takeover.ts';
 

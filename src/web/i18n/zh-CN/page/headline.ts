@@ -3,8 +3,8 @@
 import { chineseList } from '#web/i18n/zh-CN/cluster/facts.ts';
 import { CHINESE_PROPERTIES } from '#web/i18n/zh-CN/cluster/properties.ts';
 import { formatTime } from '#web/i18n/measure.ts';
-import { joinPhrases, say, type RichText } from '#web/i18n/phrase.ts';
-import type { ClusterSummary } from '#web/i18n/situation.ts';
+import { joinPhrases, say, type RichText } from '#web/i18n/rich-text.ts';
+import type { ClusterSummary } from '#web/i18n/cluster-summary.ts';
 
 /** What is wrong, the worst first, at most two things. */
 function troubles(situation: ClusterSummary): readonly RichText[] {

@@ -167,7 +167,7 @@ export function IncidentDrawing({ scene, words, titleOf, onChoose }: IncidentDra
         <Lane key={lane.member} lane={lane} scene={scene} words={words} titleOf={titleOf} onChoose={onChoose} />
       ))}
       {ticks.map(({ x, at }) => (
-        <g key={x} className="tape-tick" transform={`translate(${x} ${bottom})`}>
+        <g key={x} className="timeline-tick" transform={`translate(${x} ${bottom})`}>
           <path d="M0 0V5" />
           <text y={18} x={Math.max(0, left + 24 - x)}>
             {timeText(at).slice(11, 19)}

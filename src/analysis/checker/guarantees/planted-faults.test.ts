@@ -1,0 +1,62 @@
+import { describe, expect, it } from 'vitest';
+
+import { checkHistory } from '#analysis/checker/guarantees/all.ts';
+import { checkStores } from '#analysis/chaos/durability.ts';
+import { calmCluster } from '#analysis/chaos/testing/calm-run.ts';
+import type { Property } from '#analysis/checker/report/violation.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
+import type { BrokenRule } from '#base/broken-rule.ts';
+import { simTime } from '#base/brand.ts';
+import { advanceTo } from '#sim/hosts/player.ts';
+
+/**
+ * What the checks of clients' promises find in a cluster without faults of machines or network, but with these rules
+ * broken.
+ */
+function found(broken: readonly BrokenRule[], halfway: readonly SimCommand[] = [], micros = 6_000_000): ReadonlySet<Property> {
+  const { checks, sim, host } = calmCluster(5, micros, broken, halfway);
+  const seen = new Set(checkHistory(checks.history(), checks.replay, '3.5').map(({ property }) => property));
+  for (const client of sim.core.clients.values()) sim.submit({ type: 'kill', nodes: [client.name], powerLoss: false });
+  advanceTo(sim, host, simTime(sim.now + 2_000_000));
+  for (const { property } of checkStores(sim, host, [])) seen.add(property);
+  return seen;
+}
+
+/** A member ends and comes back. */
+const BOUNCE: readonly SimCommand[] = [
+  { type: 'kill', nodes: ['etcd-2'], powerLoss: false },
+  { type: 'restart', nodes: ['etcd-2'] },
+];
+
+describe('a fault that is planted in the cluster is seen by the check of its promise', () => {
+  it('nothing is seen in a sound one', () => {
+    expect([...found([])]).toEqual([]);
+  });
+
+  it.each<readonly [BrokenRule, Property]>([
+    ['watch-no-filter', 'watch-filter'],
+    ['watch-reorder', 'watch-ordered'],
+    ['watch-repeat', 'watch-unique'],
+    ['watch-split', 'watch-atomic'],
+    ['watch-early-bookmark', 'watch-bookmarkable'],
+    ['watch-lose', 'watch-reliable'],
+    ['watch-wrong-prev', 'watch-prev-kv'],
+    ['watch-wrong-create', 'watch-is-create'],
+    ['revision-back', 'monotone-revision'],
+    ['read-other-value', 'serializable-read'],
+    ['read-other-value', 'linearizability'],
+    ['rot-history', 'hash-kv'],
+  ])('%s: %s', (rule, property) => {
+    expect([...found([rule])]).toContain(property);
+  });
+
+  it('revoke-half: lease-atomic, once a lease with several keys has come to its end', () => {
+    expect([...found(['revoke-half'], [], 15_000_000)]).toContain('lease-atomic');
+    expect([...found([], [], 15_000_000)]).toEqual([]);
+  });
+
+  it('watch-resume: watch-resumable, once watchers had to come back', () => {
+    expect([...found(['watch-resume'], BOUNCE)]).toContain('watch-resumable');
+    expect([...found([], BOUNCE)]).toEqual([]);
+  });
+});

@@ -1,0 +1,114 @@
+/**
+ * A drawing as text, a member a line: `NAME [leader TERM] [term TERM] [dead]: 1 1 3* 3 5`. `_` is a hole, `*` stands
+ * after an entry that is committed, `?` for a log that may be any.
+ */
+
+import { ENTRIES_MAX, HOLE, MEMBERS_MAX, TERM_MAX, type StateSketch, type DrawnMember } from '#analysis/reachability/state-sketch.ts';
+
+export type ReadDrawing =
+  | { readonly type: 'ok'; readonly drawing: StateSketch }
+  /** `line` counts from 1. */
+  | { readonly type: 'error'; readonly line: number; readonly message: string };
+
+const LINE = /^([^\s:]+)((?:\s[^:]*)?):(.*)$/;
+const NAME_MAX = 40;
+
+/** Reads a file, whose lines end with `\n`. */
+export function readDrawing(text: string): ReadDrawing {
+  const drawing: DrawnMember[] = [];
+  const lines = text.split('\n');
+  for (const [i, whole] of lines.entries()) {
+    const line = whole.replace(/#.*/, '').trim();
+    if (line === '') continue;
+    const member = readMember(line);
+    const problem =
+      typeof member === 'string'
+        ? member
+        : drawing.some(({ name }) => name === member.name)
+          ? `there is a member ${member.name} already`
+          : drawing.length === MEMBERS_MAX
+            ? `at most ${MEMBERS_MAX} members`
+            : undefined;
+    if (problem !== undefined) return { type: 'error', line: i + 1, message: problem };
+    if (typeof member !== 'string') drawing.push(member);
+  }
+  return drawing.length === 0 ? { type: 'error', line: lines.length, message: 'no member is described' } : { type: 'ok', drawing };
+}
+
+/** What stands after a name. */
+type Said = Pick<DrawnMember, 'leads' | 'term' | 'isDead'>;
+
+const WORDS: Readonly<Record<string, 'leader' | 'term' | 'dead' | 'alive'>> = {
+  leader: 'leader',
+  term: 'term',
+  dead: 'dead',
+  down: 'dead',
+  alive: 'alive',
+  up: 'alive',
+};
+const wordOf = (text: string | undefined): 'leader' | 'term' | 'dead' | 'alive' | undefined =>
+  text !== undefined && Object.hasOwn(WORDS, text) ? WORDS[text] : undefined;
+
+/** Reads `leader 4`, `term 5`, `dead`, in any order; or says what is wrong. */
+function readSaid(text: string): Said | string {
+  const words = text.split(/[\s,]+/).filter(Boolean);
+  const said = new Map<string, number | undefined>();
+  for (let i = 0; i < words.length; i++) {
+    const word = wordOf(words[i]);
+    if (word === undefined) return `${words[i]} is not known: after a name stand leader TERM, term TERM and dead`;
+    if (said.has(word)) return `${words[i]} is said twice`;
+    const hasTerm = (word === 'leader' || word === 'term') && i + 1 < words.length && wordOf(words[i + 1]) === undefined;
+    const term = hasTerm ? termOf(words[++i] ?? '', word === 'term' ? 0 : 1) : undefined;
+    if (term === undefined && (hasTerm || word === 'term')) return needsTerm(word);
+    said.set(word, term);
+  }
+  if (said.has('dead') && said.has('alive')) return 'a member is dead or alive, not both';
+  const term = said.get('term');
+  // Who leads and is in term 4, leads term 4.
+  const leads = said.has('leader') ? (said.get('leader') ?? term) : undefined;
+  if (said.has('leader') && (leads ?? 0) < 1) return needsTerm('leader');
+  return { leads, term: term === leads ? undefined : term, isDead: said.has('dead') };
+}
+
+const needsTerm = (word: string): string => `${word} needs its term, a number from ${word === 'term' ? 0 : 1} to ${TERM_MAX}`;
+
+/** A member, or what is wrong with its line. */
+function readMember(line: string): DrawnMember | string {
+  const [, name = '', words = '', entries = ''] = LINE.exec(line) ?? [];
+  if (name === '') return `not NAME: TERMS or NAME leader TERM: TERMS, such as etcd-1 leader 3: 1 1 3`;
+  if (name.length > NAME_MAX) return `a name has at most ${NAME_MAX} characters`;
+  const said = readSaid(words);
+  if (typeof said === 'string') return said;
+  const log = readLog(entries);
+  if (typeof log === 'string') return log;
+  if (log.log === undefined && said.leads !== undefined) return 'the log of a leader must be known';
+  return { name, ...said, ...log };
+}
+
+function readLog(entries: string): Pick<DrawnMember, 'log' | 'committed'> | string {
+  const words = entries
+    .replaceAll(/(?<!\s)\s+\*/g, '*')
+    .trim()
+    .split(/\s+/)
+    .filter(Boolean);
+  if (words.length === 1 && words[0] === '?') return { log: undefined, committed: 0 };
+  const log: number[] = [];
+  let committed = 0;
+  for (const word of words) {
+    const isCommitted = word.endsWith('*');
+    const text = isCommitted ? word.slice(0, -1) : word;
+    const entry = text === '_' ? HOLE : termOf(text);
+    if (entry === undefined) return `${word} is no term: a number from 1 to ${TERM_MAX}, _ for a hole, * after what is committed`;
+    if (entry === HOLE && isCommitted) return 'a hole cannot be committed';
+    log.push(entry);
+    if (isCommitted) committed = log.length;
+  }
+  // Nothing stands after it: the log ends before.
+  while (log.at(-1) === HOLE) log.pop();
+  return log.length > ENTRIES_MAX ? `at most ${ENTRIES_MAX} entries` : { log, committed };
+}
+
+function termOf(text: string, least = 1): number | undefined {
+  const term = /^\d{1,3}$/.test(text) ? Number(text) : -1;
+  return term >= least && term <= TERM_MAX ? term : undefined;
+}

@@ -1,0 +1,47 @@
+/**
+ * What a person has a node do with one message, right or wrong. A decision that does not fit the message or the node's
+ * role is none: then the node takes its own step. Everything after this message is the node's own again, so what a
+ * wrong decision leads to is what the rules make of it.
+ */
+
+import type { ManualAction } from '#base/manual-action.ts';
+import type { RaftState } from '#etcd/raft/core.ts';
+import { decideAnswer, decideProposal, decideRead } from '#etcd/raft/takeover/as-leader.ts';
+import { decideAppend, decideHeartbeat, decideSnapshot } from '#etcd/raft/takeover/as-follower.ts';
+import { decideCount, decideTerm, decideVote } from '#etcd/raft/takeover/in-election.ts';
+import type { StepResult } from '#etcd/raft/error.ts';
+import type { Message } from '#etcd/raft/message.ts';
+import { step } from '#etcd/raft/step/step.ts';
+
+/** Handles one message as somebody decided. */
+export function decide(core: RaftState, message: Message, decision: ManualAction): StepResult {
+  if (decision.does === 'ignore') return undefined;
+  return isCarriedOut(core, message, decision) ? undefined : step(core, message);
+}
+
+/** @returns false if the node has to take its own step */
+function isCarriedOut(core: RaftState, message: Message, decision: ManualAction): boolean {
+  if (decideTerm(core, message, decision)) return true;
+  switch (message.type) {
+    case 'MsgVote':
+    case 'MsgPreVote':
+      return decideVote(core, message, decision);
+    case 'MsgVoteResp':
+    case 'MsgPreVoteResp':
+      return decideCount(core, message, decision);
+    case 'MsgApp':
+      return decideAppend(core, message, decision);
+    case 'MsgHeartbeat':
+      return decideHeartbeat(core, message, decision);
+    case 'MsgSnap':
+      return decideSnapshot(core, message, decision);
+    case 'MsgAppResp':
+      return decideAnswer(core, message, decision);
+    case 'MsgProp':
+      return decideProposal(core, message, decision);
+    case 'MsgReadIndex':
+      return decideRead(core, message, decision);
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,36 @@
+/** In whose name a call comes, and the errors of those who are nobody. */
+
+import { CERTIFICATE_MARK } from '#etcd/server/contract/step.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
+import { type AuthInfo, NOBODY } from '#etcd/auth/auth-store.ts';
+import { type ApiError, ERRORS, unknownError } from '#etcd/api/errors.ts';
+
+type WhoAsks = { readonly ok: true; readonly info: AuthInfo } | { readonly ok: false; readonly error: ApiError };
+
+/** Who a call comes from. */
+export function whoAsks(server: ServerState, call: Pick<OpenCall, 'token'>): WhoAsks {
+  const { auth } = server.machine;
+  if (call.token === '') return { ok: true, info: NOBODY };
+  if (call.token.startsWith(CERTIFICATE_MARK)) {
+    const username = call.token.slice(CERTIFICATE_MARK.length);
+    return { ok: true, info: auth.isEnabled ? { username, revision: auth.revision } : NOBODY };
+  }
+  if (!auth.isEnabled) {
+    // 3.4 looks at a token even then, and knows none.
+    return versionRules(server.config).looksAtTokensWhileOff ? { ok: false, error: ERRORS.InvalidAuthToken } : { ok: true, info: NOBODY };
+  }
+  const username = server.tokens.use(call.token, server.out.now);
+  if (username === undefined) return { ok: false, error: ERRORS.InvalidAuthToken };
+  return { ok: true, info: { username, revision: auth.revision } };
+}
+
+const BARE = new Map<ApiError, ApiError>([
+  [ERRORS.UserEmpty, unknownError('auth: user name is empty')],
+  [ERRORS.PermissionDenied, unknownError('auth: permission denied')],
+  [ERRORS.InvalidAuthToken, unknownError('auth: invalid auth token')],
+]);
+
+/** An error of users and roles as a server gives it that forgets to turn it into one for clients. */
+export const bareAuthError = (error: ApiError): ApiError => BARE.get(error) ?? error;

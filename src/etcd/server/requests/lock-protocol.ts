@@ -1,0 +1,260 @@
+/**
+ * etcd's Lock and Election services (server/etcdserver/api/v3lock, v3election) as recipes of ordinary calls: take a
+ * place in line, wait until the one before it is deleted, and so on until nobody is before. What an inner call fails
+ * with reaches the client as Unknown with its text.
+ */
+
+import type { LeaderResponse } from '#etcd/api/gen/election.ts';
+import * as rpc from '#etcd/api/gen/rpc.ts';
+import { ElectionService, KVService, LeaseService, LockService, WatchService } from '#etcd/api/rpc.ts';
+import { Code, ERRORS } from '#etcd/api/errors.ts';
+import { assertDefined } from '#base/assert.ts';
+import { EMPTY_BYTES, type Bytes } from '#base/bytes.ts';
+import type { EventId } from '#base/brand.ts';
+import { answer, fail, stream } from '#etcd/server/responses/answer.ts';
+import type { CallId } from '#etcd/server/contract/step.ts';
+import { headerIn, type Recipe, type Step } from '#etcd/server/state/inner-calls.ts';
+import type { InnerReply } from '#etcd/server/state/outbox.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
+import {
+  ownerRange,
+  placeBefore,
+  placeKey,
+  placesOf,
+  proclaimTxn,
+  resignTxn,
+  takePlace,
+  watchFrom,
+} from '#etcd/server/requests/recipe-requests.ts';
+import { versionRules } from '#etcd/server/contract/versions.ts';
+
+/** A session made without a lease of the caller's gets one of so many seconds, which nobody keeps alive. */
+const SESSION_TTL_SECONDS = 60n;
+
+const isLock = ({ method }: Pick<Recipe, 'method'>): boolean => method === LockService.Lock.path;
+
+/** The recipe's next step. */
+function next<Request>(
+  server: ServerState,
+  recipe: Omit<Recipe, 'waitsFor'>,
+  step: Step,
+  method: { readonly path: string } & Parameters<ServerState['inner']['ask']>[1],
+  request: Request,
+  cause: EventId,
+): void {
+  server.inner.ask({ ...recipe, step }, method, request, cause);
+}
+
+/** Begins where the session is known. */
+export function enter(server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, cause: EventId): void {
+  const key = placeKey(recipe.name, recipe.lease);
+  switch (recipe.method) {
+    case LockService.Lock.path:
+      return next(server, { ...recipe, key }, 'acquire', KVService.Txn, takePlace(key, EMPTY_BYTES, recipe.lease, recipe.name), cause);
+    case ElectionService.Campaign.path:
+      return next(server, { ...recipe, key }, 'acquire', KVService.Txn, takePlace(key, recipe.value, recipe.lease), cause);
+    case ElectionService.Proclaim.path:
+      return next(server, recipe, 'proclaim', KVService.Txn, proclaimTxn(recipe.key, recipe.revision, recipe.value, recipe.lease), cause);
+    case ElectionService.Resign.path:
+      return next(server, recipe, 'question', KVService.Txn, resignTxn(recipe.key, recipe.revision), cause);
+    default:
+  }
+}
+
+/** A reply to the call that a recipe waits for. */
+export function advance(server: ServerState, recipe: Recipe, reply: InnerReply): void {
+  if (reply.type === 'end') {
+    if (reply.code === Code.OK) return; // its message came before
+    server.inner.end(recipe, false, reply.event);
+    failRecipe(server, recipe, reply.message, reply.event);
+    return;
+  }
+  const { body, event } = reply;
+  const isWatch = recipe.step === 'wait-deleted' || recipe.step === 'observe-first' || recipe.step === 'observe-leader';
+  if (isWatch) {
+    onWatch(server, recipe, rpc.WatchResponse.decode(body), event);
+    return;
+  }
+  server.inner.end(recipe, false, event);
+  onAnswer(server, recipe, body, event);
+}
+
+function onAnswer(server: ServerState, recipe: Recipe, body: Bytes, event: EventId): void {
+  switch (recipe.step) {
+    case 'session':
+      return enter(server, { ...recipe, lease: rpc.LeaseGrantResponse.decode(body).ID }, event);
+    case 'acquire':
+      return onPlace(server, recipe, rpc.TxnResponse.decode(body), event);
+    case 'proclaim':
+      return onProclaimed(server, recipe, rpc.TxnResponse.decode(body), event);
+    case 'find-before':
+      return onPlaceBefore(server, recipe, rpc.RangeResponse.decode(body), event);
+    case 'verify': {
+      const { kvs, header } = rpc.RangeResponse.decode(body);
+      return kvs.length === 0 ? failRecipe(server, recipe, 'mutex: session is expired', event) : win(server, { ...recipe, header }, event);
+    }
+    case 'question':
+      return onQuestion(server, recipe, body, event);
+    case 'observe-find':
+      return onLeaderFound(server, recipe, rpc.RangeResponse.decode(body), event);
+    default: // release and withdraw: nobody waits any more
+  }
+}
+
+/** The first range among a transaction's responses, from a position on. */
+function rangeAt({ responses }: rpc.TxnResponse, at: number): rpc.RangeResponse | undefined {
+  const response = responses[at]?.response;
+  return response?.type === 'responseRange' ? response.value : undefined;
+}
+
+function onPlace(server: ServerState, recipe: Recipe, txn: rpc.TxnResponse, event: EventId): void {
+  const header = headerIn(txn);
+  const old = txn.succeeded ? undefined : rangeAt(txn, 0)?.kvs[0];
+  const revision = old?.createRevision ?? header.revision;
+  const placed = { ...recipe, revision, header };
+  if (isLock(recipe)) {
+    const owner = rangeAt(txn, 1)?.kvs[0];
+    if (owner === undefined || owner.createRevision === revision) win(server, placed, event);
+    else findBefore(server, placed, event);
+    return;
+  }
+  if (old !== undefined && !sameBytes(old.value, recipe.value))
+    next(server, placed, 'proclaim', KVService.Txn, proclaimTxn(recipe.key, revision, recipe.value, recipe.lease), event);
+  else findBefore(server, placed, event);
+}
+
+const sameBytes = (a: Bytes, b: Bytes): boolean => a.length === b.length && a.every((byte, i) => byte === b[i]);
+
+function onProclaimed(server: ServerState, recipe: Recipe, txn: rpc.TxnResponse, event: EventId): void {
+  if (!txn.succeeded) {
+    if (recipe.method === ElectionService.Campaign.path) withdraw(server, recipe, event);
+    failRecipe(server, recipe, 'election: not leader', event);
+  } else if (recipe.method === ElectionService.Campaign.path) findBefore(server, recipe, event);
+  else answer(server, recipe.call, ElectionService.Proclaim, { header: headerIn(txn) }, event);
+}
+
+const findBefore = (server: ServerState, recipe: Recipe, event: EventId): void =>
+  next(server, recipe, 'find-before', KVService.Range, placeBefore(recipe.name, recipe.revision), event);
+
+function onPlaceBefore(server: ServerState, recipe: Recipe, { kvs, header }: rpc.RangeResponse, event: EventId): void {
+  const [before] = kvs;
+  if (before !== undefined) {
+    next(server, recipe, 'wait-deleted', WatchService.Watch, watchFrom(header?.revision ?? 0n, before.key), event);
+    return;
+  }
+  // A campaign answers with the header of its transaction. 3.5 looks whether a lock's own key outlived the wait; 3.4
+  // does not.
+  if (!isLock(recipe)) win(server, recipe, event);
+  else if (!versionRules(server.config).verifiesLocks) win(server, { ...recipe, header }, event);
+  else next(server, recipe, 'verify', KVService.Range, rpc.RangeRequest.create({ key: recipe.key }), event);
+}
+
+function win(server: ServerState, { call, method, header, key, name, revision, lease }: Recipe, event: EventId): void {
+  if (method === LockService.Lock.path) answer(server, call, LockService.Lock, { header, key }, event);
+  else answer(server, call, ElectionService.Campaign, { header, leader: { name, key, rev: revision, lease } }, event);
+}
+
+function onQuestion(server: ServerState, { call, method }: Recipe, body: Bytes, event: EventId): void {
+  switch (method) {
+    case LockService.Unlock.path:
+      return answer(server, call, LockService.Unlock, { header: headerIn(rpc.DeleteRangeResponse.decode(body)) }, event);
+    case ElectionService.Resign.path:
+      return answer(server, call, ElectionService.Resign, { header: headerIn(rpc.TxnResponse.decode(body)) }, event);
+    case ElectionService.Leader.path: {
+      const { header, kvs } = rpc.RangeResponse.decode(body);
+      const [kv] = kvs;
+      if (kv === undefined) fail(server, call, ERRORS.ElectionNoLeader, event);
+      else answer(server, call, ElectionService.Leader, { header, kv }, event);
+      return;
+    }
+    default:
+  }
+}
+
+function onWatch(server: ServerState, recipe: Recipe, response: rpc.WatchResponse, event: EventId): void {
+  if (response.canceled) {
+    server.inner.end(recipe, true, event);
+    const reason = response.compactRevision > 0n ? ERRORS.Compacted.message : response.cancelReason;
+    failRecipe(server, recipe, reason, event);
+    return;
+  }
+  if (recipe.step === 'wait-deleted') {
+    if (!response.events.some(({ type }) => type === 1)) return;
+    server.inner.end(recipe, true, event);
+    findBefore(server, recipe, event);
+  } else if (recipe.step === 'observe-first') onFirstPut(server, recipe, response, event);
+  else onLeaderEvents(server, recipe, response, event);
+}
+
+/**
+ * Observe: the present leader, or the first that comes, then every word of his until his key is deleted; then the next
+ * one.
+ */
+export const observe = (server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, event: EventId): void =>
+  next(server, recipe, 'observe-find', KVService.Range, ownerRange(recipe.name), event);
+
+function onLeaderFound(server: ServerState, recipe: Recipe, { kvs, header }: rpc.RangeResponse, event: EventId): void {
+  const [kv] = kvs;
+  const revision = header?.revision ?? 0n;
+  if (kv !== undefined) {
+    tell(server, recipe.call, { header, kv }, event);
+    next(server, recipe, 'observe-leader', WatchService.Watch, watchFrom(revision + 1n, kv.key), event);
+    return;
+  }
+  const { key, rangeEnd } = placesOf(recipe.name);
+  next(server, recipe, 'observe-first', WatchService.Watch, watchFrom(revision, key, rangeEnd), event);
+}
+
+function onFirstPut(server: ServerState, recipe: Recipe, response: rpc.WatchResponse, event: EventId): void {
+  const kv = response.events.find(({ type }) => type === 0)?.kv;
+  if (kv === undefined) return;
+  server.inner.end(recipe, true, event);
+  tell(server, recipe.call, { header: { ...headerIn(response), revision: kv.modRevision }, kv }, event);
+  next(server, recipe, 'observe-leader', WatchService.Watch, watchFrom(kv.modRevision + 1n, kv.key), event);
+}
+
+function onLeaderEvents(server: ServerState, recipe: Recipe, response: rpc.WatchResponse, event: EventId): void {
+  for (const { type, kv } of response.events) {
+    if (type === 1) {
+      server.inner.end(recipe, true, event);
+      observe(server, recipe, event);
+      return;
+    }
+    const { modRevision } = assertDefined(kv, 'the key of an event');
+    tell(server, recipe.call, { header: { ...headerIn(response), revision: modRevision }, kv }, event);
+  }
+}
+
+function tell(server: ServerState, id: CallId, response: LeaderResponse, event: EventId): void {
+  const call = server.calls.get(id);
+  if (call !== undefined) stream(server, call, ElectionService.Observe, response, event);
+}
+
+function failRecipe(server: ServerState, recipe: Recipe, message: string, event: EventId): void {
+  // A lock whose wait has failed gives its place up.
+  if (isLock(recipe) && (recipe.step === 'wait-deleted' || recipe.step === 'find-before')) release(server, recipe, event);
+  // An observer's stream just ends (seen on 3.4.23 without permission).
+  const isObserver = recipe.method === ElectionService.Observe.path;
+  fail(server, recipe.call, isObserver ? { code: Code.OK, message: '' } : { code: Code.Unknown, message }, event);
+}
+
+const release = (server: ServerState, recipe: Recipe, event: EventId): void =>
+  next(server, recipe, 'release', KVService.DeleteRange, rpc.DeleteRangeRequest.create({ key: recipe.key }), event);
+const withdraw = (server: ServerState, recipe: Recipe, event: EventId): void =>
+  next(server, recipe, 'withdraw', KVService.Txn, resignTxn(recipe.key, recipe.revision), event);
+
+/** The client has gone: its place in line is given up, if it is known to have one. */
+export function abandonRecipe(server: ServerState, call: CallId, event: EventId): void {
+  const recipe = server.inner.recipeFor(call);
+  if (recipe === undefined || recipe.step === 'release' || recipe.step === 'withdraw') return;
+  server.inner.end(recipe, true, event);
+  const waits = recipe.step === 'find-before' || recipe.step === 'wait-deleted';
+  if (isLock(recipe) && (waits || recipe.step === 'verify')) release(server, recipe, event);
+  else if (recipe.method === ElectionService.Campaign.path && (waits || recipe.step === 'proclaim')) withdraw(server, recipe, event);
+}
+
+/** What a session of the caller's lease begins with: nothing, or a lease of its own. */
+export function openSession(server: ServerState, recipe: Omit<Recipe, 'waitsFor'>, event: EventId): void {
+  if (recipe.lease !== 0n) enter(server, recipe, event);
+  else next(server, recipe, 'session', LeaseService.LeaseGrant, rpc.LeaseGrantRequest.create({ TTL: SESSION_TTL_SECONDS }), event);
+}

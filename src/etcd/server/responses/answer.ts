@@ -1,0 +1,120 @@
+/** Answers to clients: etcd's response headers, and the trace events that say what became of a call. */
+
+import type { ResponseHeader } from '#etcd/api/gen/rpc.ts';
+import type { ApiError } from '#etcd/api/errors.ts';
+import type { MessageCodec } from '#etcd/api/wire.ts';
+import type { EventId } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { extended } from '#base/serializable.ts';
+import type { OpenCall } from '#etcd/server/state/calls.ts';
+import type { CallId } from '#etcd/server/contract/step.ts';
+import { httpEnd, httpMessage } from '#etcd/server/responses/gateway.ts';
+import { INNER_CLIENT } from '#etcd/server/state/outbox.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
+import { codeOf } from '#etcd/server/contract/versions.ts';
+
+/** A response whose header is still to be filled in. */
+export type Headed = { readonly header: ResponseHeader | undefined };
+
+/** The part of a method that an answer needs. */
+export interface Answering<Response> {
+  readonly response: Pick<MessageCodec<Response>, 'encode'>;
+}
+
+/** The header of an answer of this member. @param revision 0n: the store's present one */
+export const headerOf = (server: ServerState, revision: bigint): ResponseHeader => ({
+  clusterId: server.clusterId,
+  memberId: server.self,
+  revision: revision === 0n ? BigInt(server.machine.kv.currentRevision) : revision,
+  raftTerm: BigInt(server.machine.appliedTerm),
+});
+
+/** The header of calls that etcd answers without looking at the store: its revision stays 0. */
+export const headerWithoutRevision = (server: ServerState): ResponseHeader => ({ ...headerOf(server, 0n), revision: 0n });
+
+/** Answers a unary call and ends it. Nothing happens if the client has gone. */
+export function answer<Response extends Headed>(
+  server: ServerState,
+  id: CallId,
+  method: Answering<Response>,
+  response: Response,
+  cause: EventId,
+): void {
+  const header = response.header ?? headerOf(server, 0n);
+  const full = header.memberId === 0n ? headerOf(server, header.revision) : header;
+  answerWhole(server, id, method, extended(response, { header: full }), Number(full.revision), cause);
+}
+
+/** The same for the few answers that etcd gives without a header. */
+export function answerBare<Response extends Headed>(
+  server: ServerState,
+  id: CallId,
+  method: Answering<Response>,
+  response: Response,
+  cause: EventId,
+): void {
+  answerWhole(server, id, method, response, 0, cause);
+}
+
+function answerWhole<Response extends object>(
+  server: ServerState,
+  id: CallId,
+  method: Answering<Response>,
+  whole: Response,
+  revision: number,
+  cause: EventId,
+): void {
+  const call = server.calls.get(id);
+  if (call === undefined) return;
+  const event = server.out.emit('request-answered', { client: id.client, call: id.call, code: 0, message: '', revision }, cause);
+  if (isCounted(call)) {
+    server.metrics.callsOf(call.method).sent++;
+    server.metrics.handled(call.method, 0);
+  }
+  if (call.http === undefined) {
+    sendMessage(server, id, method.response.encode(whole).finish(), event);
+    server.out.reply({ type: 'end', id, code: 0, message: '' }, event);
+  } else httpMessage(server, call, call.http, whole, event);
+  server.calls.close(id);
+}
+
+function sendMessage(server: ServerState, id: CallId, body: Bytes, event: EventId): void {
+  if (id.client !== INNER_CLIENT) server.metrics.add('clientSentBytes', body.length);
+  server.out.reply({ type: 'message', id, body }, event);
+}
+
+/** Whether the gRPC server sees a call: those of the gateway go through it too. */
+export const isCounted = ({ id, http }: Pick<OpenCall, 'id' | 'http'>): boolean =>
+  id.client !== INNER_CLIENT && (http === undefined || http.kind === 'unary' || http.kind === 'stream');
+
+/** Ends a call with an error. Nothing happens if the client has gone. */
+export function fail(server: ServerState, id: CallId, found: Pick<ApiError, 'code' | 'message'>, cause: EventId): void {
+  const call = server.calls.get(id);
+  if (call === undefined) return;
+  const error = { code: codeOf(server.config, found), message: found.message };
+  const event = server.out.emit(
+    'request-answered',
+    { client: id.client, call: id.call, code: error.code, message: error.message, revision: 0 },
+    cause,
+  );
+  if (isCounted(call)) server.metrics.handled(call.method, error.code);
+  if (call.http === undefined) server.out.reply({ type: 'end', id, code: error.code, message: error.message }, event);
+  else httpEnd(server, call, call.http, error, event);
+  server.calls.close(id);
+}
+
+/** One response on a stream that stays open. */
+export function stream<Response extends object>(
+  server: ServerState,
+  call: OpenCall,
+  method: Answering<Response>,
+  response: Response,
+  event: EventId,
+): void {
+  const now = server.calls.get(call.id) ?? call; // its head may have been sent meanwhile
+  if (isCounted(call)) server.metrics.callsOf(call.method).sent++;
+  if (now.http !== undefined) return httpMessage(server, now, now.http, response, event);
+  const body = method.response.encode(response).finish();
+  if (call.id.client !== INNER_CLIENT) server.calls.sent(call.id, body.length);
+  sendMessage(server, call.id, body, event);
+}

@@ -1,0 +1,48 @@
+/** What applying an entry gives. */
+
+import type { V2Result } from '#etcd/v2store/store.ts';
+import type { Bytes } from '#base/bytes.ts';
+import type {
+  AlarmResponse,
+  CompactionResponse,
+  DeleteRangeResponse,
+  LeaseGrantResponse,
+  LeaseRevokeResponse,
+  PutResponse,
+  TxnResponse,
+} from '#etcd/api/gen/rpc.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
+import type { CallId } from '#etcd/server/contract/step.ts';
+import type { EventId } from '#base/brand.ts';
+import type { ApiError } from '#etcd/api/errors.ts';
+
+/** What applying gives: the response as the state machine makes it, or etcd's error. */
+export type Applied<T> = { readonly ok: true; readonly response: T } | { readonly ok: false; readonly error: ApiError };
+
+export const applied = <T>(response: T): Applied<T> => ({ ok: true, response });
+
+export const refused = (error: ApiError): Applied<never> => ({ ok: false, error });
+
+/** How an entry's call is answered, where it waits. */
+export type SendAnswer = (server: ServerState, call: CallId, cause: EventId) => void;
+
+export type RequestResponse =
+  | { readonly type: 'put'; readonly value: PutResponse }
+  | { readonly type: 'delete'; readonly value: DeleteRangeResponse }
+  | { readonly type: 'txn'; readonly value: TxnResponse }
+  /** `waitsFor`: the answer is held back until the physical pass of this revision is over; 0: it is not. */
+  | { readonly type: 'compact'; readonly value: CompactionResponse; readonly waitsFor: number }
+  | { readonly type: 'lease-grant'; readonly value: LeaseGrantResponse }
+  | { readonly type: 'lease-revoke'; readonly value: LeaseRevokeResponse }
+  | { readonly type: 'alarm'; readonly value: AlarmResponse }
+  | { readonly type: 'auth'; readonly send: SendAnswer }
+  | { readonly type: 'v2'; readonly result: V2Result }
+  | { readonly type: 'downgrade' }
+  | { readonly type: 'nothing' };
+
+/** What an entry did: a short word and the first key, for the trace, and the answer. */
+export interface AppliedRequest {
+  readonly what: string;
+  readonly key: Bytes | undefined;
+  readonly outcome: Applied<RequestResponse>;
+}

@@ -1,0 +1,103 @@
+/**
+ * Answers of the v2 API: events and errors as etcd frames them, and what becomes of a call whose request went through
+ * the log.
+ */
+
+import { Code } from '#etcd/api/errors.ts';
+import type { EventId } from '#base/brand.ts';
+import { bytesOfText, utf8 } from '#base/bytes.ts';
+import { eventJson, isCreated, type V2Event } from '#etcd/v2store/event.ts';
+import { goTextJson } from '#etcd/v2store/go-text.ts';
+import { v2ErrorJson, v2Status, type V2Error } from '#etcd/v2store/error.ts';
+import type { V2Result } from '#etcd/v2store/store.ts';
+import type { CallId } from '#etcd/server/contract/step.ts';
+import type { ParsedHttpRequest } from '#etcd/server/responses/http-request.ts';
+import { sendWhole, type Header } from '#etcd/server/responses/http-head.ts';
+import { formatId } from '#etcd/server/contract/ids.ts';
+import type { ServerState } from '#etcd/server/state/server-state.ts';
+import { KEYS } from '#etcd/server/state/v2-store.ts';
+
+export const JSON_TYPE: Header = ['Content-Type', 'application/json'];
+export const clusterHeader = (server: ServerState): Header => ['X-Etcd-Cluster-Id', formatId(server.clusterId)];
+
+/** What an answer about the store says of it. @param index the store's */
+export const storeHeaders = (server: ServerState, index: number): readonly Header[] => [
+  JSON_TYPE,
+  clusterHeader(server),
+  ['X-Etcd-Index', `${index}`],
+  ['X-Raft-Index', `${server.loop.knownCommit}`],
+  ['X-Raft-Term', `${server.machine.appliedTerm}`],
+];
+
+interface KeyAnswer {
+  readonly isHead: boolean;
+  /** `noValueOnSuccess`. */
+  readonly noValue: boolean;
+}
+
+/** Puts the end of a request into the trace. @returns its event */
+export const traceAnswer = (server: ServerState, { client, call }: CallId, message: string, index: number, cause: EventId): EventId =>
+  server.out.emit('request-answered', { client, call, code: message === '' ? Code.OK : Code.Unknown, message, revision: index }, cause);
+
+/** Answers a request on the keys. */
+export function sendKeyResult(server: ServerState, id: CallId, result: V2Result, { isHead, noValue }: KeyAnswer, cause: EventId): void {
+  if (!result.ok) {
+    const { error } = result;
+    sendKeyError(
+      server,
+      id,
+      { ...error, cause: error.cause.startsWith(KEYS) ? error.cause.slice(KEYS.length) : error.cause },
+      isHead,
+      cause,
+    );
+    return;
+  }
+  const { event } = result;
+  const traced = traceAnswer(server, id, '', event.etcdIndex, cause);
+  const framing = { status: isCreated(event) ? 201 : 200, headers: storeHeaders(server, event.etcdIndex), isHead };
+  sendWhole(server, id, framing, `${eventJson(event, KEYS, noValue)}\n`, traced);
+}
+
+/** Answers a request on the keys with an error. */
+export function sendKeyError(server: ServerState, id: CallId, error: V2Error, isHead: boolean, cause: EventId): void {
+  const body = v2ErrorJson(error);
+  const traced = traceAnswer(server, id, body, error.index, cause);
+  const headers: readonly Header[] = [JSON_TYPE, clusterHeader(server), ['X-Etcd-Index', `${error.index}`]];
+  sendWhole(server, id, { status: v2Status(error), headers, isHead }, `${body}\n`, traced);
+}
+
+/** One event of a watch. */
+export const eventLine = (event: V2Event) => utf8(`${eventJson(event, KEYS)}\n`);
+
+/** An error of the other handlers: JSON with a message, no newline. */
+export function sendMessage(
+  server: ServerState,
+  id: CallId,
+  status: number,
+  message: string,
+  cause: EventId,
+  headers?: readonly Header[],
+): void {
+  const traced = traceAnswer(server, id, message, 0, cause);
+  sendWhole(
+    server,
+    id,
+    { status, headers: [JSON_TYPE, ...(headers ?? [clusterHeader(server)])] },
+    `{"message":${goTextJson(message)}}`,
+    traced,
+  );
+}
+
+/** The client has gone. */
+export function dropV2(server: ServerState, id: CallId): void {
+  const state = server.v2.take(id);
+  if (state?.type === 'watch') server.machine.v2.hub.remove(state.watcher);
+}
+
+/** Puts the beginning of a request into the trace. @returns its event */
+export const traceRequest = (server: ServerState, { item, event }: ParsedHttpRequest, route: string, key: string): EventId =>
+  server.out.emit(
+    'request-received',
+    { client: item.id.client, call: item.id.call, method: `${item.method} ${route}`, key: bytesOfText(key), bytes: item.body.length },
+    event,
+  );

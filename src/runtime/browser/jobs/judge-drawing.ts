@@ -1,0 +1,20 @@
+/** The page's side: judges a drawn state in a worker of its own, which can be ended at any time. */
+
+import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
+import type { Answer } from '#analysis/reachability/check.ts';
+
+export function judgeDrawing(drawing: StateSketch): { readonly answer: Promise<Answer>; readonly end: () => void } {
+  const worker = new Worker(new URL('./possible-worker.ts', import.meta.url), { type: 'module' });
+  const answer = new Promise<Answer>((resolve, reject) => {
+    worker.onmessage = ({ data }: MessageEvent<Answer>) => {
+      worker.terminate();
+      resolve(data);
+    };
+    worker.onerror = ({ message }) => {
+      worker.terminate();
+      reject(new Error(message || 'the search could not be loaded'));
+    };
+  });
+  worker.postMessage(drawing);
+  return { answer, end: () => worker.terminate() };
+}

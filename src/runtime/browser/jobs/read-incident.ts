@@ -1,0 +1,25 @@
+/** The page's side: reads logs in a worker of its own, which can be ended at any time. */
+
+import type { IncidentAnswer } from '#analysis/incident/answer.ts';
+import type { IncidentNews } from '#runtime/browser/jobs/incident-worker.ts';
+
+/** @param onProgress hears how much of the files has been read, from 0 to 1 */
+export function readIncident(
+  files: readonly File[],
+  onProgress: (part: number) => void,
+): { readonly answer: Promise<IncidentAnswer>; readonly end: () => void } {
+  const worker = new Worker(new URL('./incident-worker.ts', import.meta.url), { type: 'module' });
+  const answer = new Promise<IncidentAnswer>((resolve, reject) => {
+    worker.onmessage = ({ data }: MessageEvent<IncidentNews>) => {
+      if (data.type === 'progress') return onProgress(data.part);
+      worker.terminate();
+      resolve(data.answer);
+    };
+    worker.onerror = ({ message }) => {
+      worker.terminate();
+      reject(new Error(message || 'the reader of logs could not be loaded'));
+    };
+  });
+  worker.postMessage(files);
+  return { answer, end: () => worker.terminate() };
+}

@@ -1,0 +1,21 @@
+/** The page's side: reads a snapshot file in a worker of its own, which can be ended at any time. */
+
+import type { SnapshotAnswer } from '#protocol/data/snapshot.ts';
+import type { SnapshotQuestion } from '#runtime/browser/jobs/snapshot-worker.ts';
+
+export function readSnapshot(file: File, prefix: string): { readonly answer: Promise<SnapshotAnswer>; readonly end: () => void } {
+  const worker = new Worker(new URL('./snapshot-worker.ts', import.meta.url), { type: 'module' });
+  const answer = new Promise<SnapshotAnswer>((resolve) => {
+    const done = (found: SnapshotAnswer): void => {
+      worker.terminate();
+      resolve(found);
+    };
+    worker.onmessage = ({ data }: MessageEvent<SnapshotAnswer>) => done(data);
+    // Most likely there is not enough memory.
+    worker.onerror = ({ message }) =>
+      done({ type: 'error', problem: 'unreadable', detail: message || 'the snapshot reader could not be loaded' });
+  });
+  const question: SnapshotQuestion = { file, prefix };
+  worker.postMessage(question);
+  return { answer, end: () => worker.terminate() };
+}

@@ -1,0 +1,52 @@
+/** Branches of the run, and its bookmarks. */
+
+import { simCommandLine } from '#terminal/sim-command-line.ts';
+import type { Session } from '#runtime/controller/session.ts';
+import type { BranchControls } from '#protocol/controller.ts';
+
+export function branchControls(session: Session): BranchControls {
+  const { travel } = session;
+
+  /** Changes the names of things, not the run. */
+  const change = (act: () => void): Promise<void> =>
+    session.turn(async () => {
+      act();
+      session.keepBranches();
+    });
+
+  return {
+    switchBranch: (id) =>
+      session.withRun(async (run) => {
+        const replica = await travel.headOfBranch(run, id);
+        if (replica === undefined) return;
+        session.halt(run);
+        await session.moveTo(run, replica, (moved) => travel.switched(id, run, moved));
+      }),
+    renameBranch: (id, name) => change(() => travel.branches.rename(id, name)),
+    deleteBranch: (id) =>
+      session.turn(async () => {
+        if (travel.branches.delete(id)) session.keepBranches();
+      }),
+    compareBranches: (a, b) =>
+      session.ask(async () => {
+        const { run } = session;
+        return run === undefined ? undefined : travel.compare(run, a, b);
+      }),
+    undo: () =>
+      session.withRun(async (run) => {
+        const beneath = session.earlier.beneath(run);
+        if (beneath !== undefined) return session.comeBack(beneath);
+        const undone = await travel.beforeLastCommand(run);
+        if (undone === undefined) return;
+        session.halt(run);
+        let left = 0;
+        await session.moveTo(run, undone.replica, (moved) => {
+          left = travel.undone(run, moved, undone).id;
+        });
+        session.updates.tell({ type: 'undone', left, line: simCommandLine(undone.last.command) ?? '' });
+      }),
+    bookmark: (at, name) => change(() => travel.branches.bookmark(at, name)),
+    renameBookmark: (id, name) => change(() => travel.branches.changeBookmark(id, name)),
+    deleteBookmark: (id) => change(() => travel.branches.changeBookmark(id, undefined)),
+  };
+}

@@ -1,0 +1,61 @@
+/** "When was it decided?" for the page: the run that a question needs, and the answer, which another thread finds. */
+
+import { decideAll, REPLAYS, type Progress } from '#analysis/decision-point/decide.ts';
+import { simCommandLine } from '#terminal/sim-command-line.ts';
+import type { LiveRun } from '#runtime/run/live-run.ts';
+import type { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
+import { isTrace } from '#runtime/explain/event-index.ts';
+import { nameOf, type ExplainContext } from '#runtime/explain/context.ts';
+import { decodeCheckpoint, encodeCheckpoint } from '#sim/simulator/checkpoint.ts';
+import { decodeRunSpec, encodeRunSpec } from '#sim/run/spec.ts';
+import { PROGRAMS } from '#sim/traffic/programs.ts';
+import type { AskedOutcome, DecidedAnswer, ReplayedOutcome, ReplayedRun } from '#protocol/explain/decided.ts';
+
+/**
+ * Virtual µs before the outcome that are played again in a long run, and how long a run may be to be played from its
+ * beginning.
+ */
+const REACH = 20_000_000;
+const SHORT = 40_000_000;
+
+/** @param at when it came to this, about (virtual µs) @param head end of the branch */
+export function replayedRun(
+  asked: AskedOutcome,
+  at: number,
+  { q, run, past, head }: { readonly q: ExplainContext; readonly run: LiveRun; readonly past: CheckpointCache; readonly head: number },
+): ReplayedRun | undefined {
+  const outcome = asked.type === 'request' ? requestOutcome(q, asked.id) : asked;
+  if (outcome === undefined) return undefined;
+  const base = past.floor === 0 && at <= SHORT ? undefined : past.nearest(Math.max(past.floor, at - REACH));
+  return {
+    outcome,
+    spec: encodeRunSpec(run.sim.spec()),
+    base: base && encodeCheckpoint(base.checkpoint),
+    until: head,
+  };
+}
+
+/** A program that ended is judged as a whole: it may have asked again. */
+function requestOutcome(q: ExplainContext, id: number): ReplayedOutcome | undefined {
+  const opened = q.index.get(id);
+  if (opened === undefined || !isTrace(opened, ['call-opened'])) return undefined;
+  const { process, call } = opened.trace;
+  const end = q.run.sim.core.exits.get(process);
+  return end !== undefined && end.code !== 0 ? { type: 'failed', process } : { type: 'refused', client: nameOf(q, opened.actor), call };
+}
+
+/** Finds the answer; takes seconds. @throws DecodeError if the run cannot be read */
+export function answerDecided({ outcome, spec, base, until }: ReplayedRun, told: (progress: Progress) => void): DecidedAnswer {
+  const read = decodeRunSpec(spec);
+  if (read.type === 'error') throw new Error(`${read.where} ${read.message}`);
+  const run = { spec: read.spec, programs: PROGRAMS, base: base && decodeCheckpoint(base), until };
+  const answer = decideAll({ run, outcome, seed: read.spec.seed, most: REPLAYS }, told);
+  if (answer.type === 'absent') return answer;
+  return {
+    ...answer,
+    steps: answer.steps.map(({ interventions, ...step }) => ({
+      ...step,
+      commands: interventions.map(({ command }) => simCommandLine(command) ?? ''),
+    })),
+  };
+}

@@ -1,0 +1,124 @@
+import { expect, it } from 'vitest';
+
+import { Page } from '#runtime/testing/test-page.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
+import { fromUtf8, utf8 } from '#base/bytes.ts';
+import { externalLine } from '#sim/external-clients/input.ts';
+import { readFromTab, textToTab, type FromTab } from '#sim/external-clients/wire.ts';
+import { copiedKeys } from '#sim/scenario/copied-keys.ts';
+
+const SECOND = 1_000_000;
+const PORT = 12_379;
+
+/** A page, and the server's side of it. */
+async function served() {
+  const page = await new Page(new FakeStorage()).boot();
+  const told: FromTab[] = [];
+  await page.controller.serveExternal((text) => void told.push(...(readFromTab(text) ?? [])), PORT);
+  let connections = 0;
+  /** On a connection of its own. @returns what has been answered so far */
+  const post = async (target: string, body: string): Promise<() => string> => {
+    const connection = ++connections;
+    const line = externalLine({ do: 'http', call: 1, method: 'POST', target, headers: [], body: utf8(body) });
+    const about = { endpoint: '127.0.0.1:2379', agent: 'tool/1', address: '127.0.0.1:50000' };
+    await page.controller.receiveExternal(
+      textToTab([
+        { do: 'connect', connection, ...about },
+        { do: 'say', connection, line },
+      ]),
+    );
+    return () =>
+      told
+        .map((each) => (each.tell === 'call' && each.connection === connection && 'body' in each.event ? fromUtf8(each.event.body) : ''))
+        .join('');
+  };
+  return { page, told, post };
+}
+
+it('a copy has the wanted ports, and all its keys for the first client', async () => {
+  const { page, told, post } = await served();
+  const keys = Array.from({ length: 250 }, (_, i) => ({ key: utf8(`k${i}`), value: utf8('v') }));
+  const { text } = copiedKeys({ keys, bytesMax: Infinity, voters: 1, version: '' });
+  expect(await page.controller.openCopy(text)).toBeUndefined();
+  await page.until(() => told.length > 0, SECOND);
+  expect(told).toMatchObject([{ places: [{ port: PORT }] }]);
+  const answer = await post('/v3/kv/range', '{"key":"AA==","range_end":"AA==","count_only":true}');
+  await page.until(() => answer() !== '', 10 * SECOND);
+  expect(answer()).toContain('"count":"250"');
+  expect(await page.isReproducible()).toBe(true);
+});
+
+it('a restored run that has other client ports is kept, and served on the requested ports', async () => {
+  const earlier = await new Page(new FakeStorage()).boot();
+  await earlier.run('play new --nodes 2 --seed 9 --client-port 22379');
+  await earlier.until(() => earlier.leader !== undefined, 60 * SECOND);
+  const page = await earlier.reload();
+  const { file } = await page.controller.share();
+  const told: FromTab[] = [];
+  await page.controller.serveExternal((text) => void told.push(...(readFromTab(text) ?? [])), PORT);
+  await page.until(() => told.length > 0, SECOND);
+  expect(told[0]).toMatchObject({
+    places: [{ port: PORT }, { port: PORT + 100 }],
+    addresses: expect.arrayContaining([{ url: 'http://127.0.0.1:22479', port: PORT + 100 }]) as unknown,
+  });
+  expect(JSON.parse((await page.controller.share()).file).options).toEqual(JSON.parse(file).options);
+  expect(page.leader).toBeDefined();
+});
+
+/** A cluster with a leader, and a client that watches the key `a`. */
+async function watching() {
+  const { page, told, post } = await served();
+  await page.until(() => told.length > 0, SECOND);
+  const watched = await post('/v3/watch', '{"create_request":{"key":"YQ=="}}');
+  await page.until(() => watched().includes('created') && page.leader !== undefined, 10 * SECOND);
+  return { page, told, post, watched };
+}
+
+it('going back in time ends streams, and who dials again is served in the present', async () => {
+  const { page, told, post, watched } = await watching();
+  await page.controller.pause();
+  const { now } = page.frame;
+  await page.controller.seek(now / 2);
+  const ended = () => told.filter(({ tell }) => tell === 'ended');
+  await page.until(() => ended().length > 0, SECOND);
+  const answer = await post('/v3/kv/put', '{"key":"YQ=="}');
+  await page.until(() => page.notices.some(({ type }) => type === 'clients-wait'), SECOND);
+  await page.controller.seek(now);
+  await page.controller.play();
+  await page.until(() => answer().includes('"revision":"2"'), SECOND);
+  expect(ended()).toEqual([{ tell: 'ended', connection: 1 }]);
+  expect(watched()).not.toContain('events');
+});
+
+it('a call is answered when its answer is due, and the page is drawn no more often for that', async () => {
+  const { page, told, post } = await served();
+  await page.controller.execute('main', 'play new --latency 1ms --disk-latency 1ms');
+  await page.until(() => told.length > 0, SECOND);
+  const first = await post('/v3/kv/put', '{"key":"YQ=="}');
+  await page.until(() => first() !== '', 10 * SECOND);
+  await page.tab.passExactly(SECOND);
+  const { frames } = page;
+  for (let i = 0; i < 8; i++) {
+    const answer = await post('/v3/kv/put', '{"key":"YQ=="}');
+    await page.tab.passExactly(12_000);
+    expect(answer(), `put ${i}`).toContain('revision');
+  }
+  // 96 ms have six slices.
+  expect(page.frames - frames).toBeLessThanOrEqual(6);
+  expect(await page.isReproducible()).toBe(true);
+});
+
+it('what clients did plays again from the middle of a call, and those that are gone end after it', async () => {
+  const { page, post } = await watching();
+  const middle = page.frame.now;
+  await page.tab.passExactly(SECOND);
+  const answer = await post('/v3/kv/put', '{"key":"YQ=="}');
+  await page.until(() => answer() !== '', SECOND);
+  await page.controller.pause();
+  const { now } = page.frame;
+  await page.controller.seek(middle);
+  await page.controller.play();
+  await page.until(() => page.frame.now > now && page.frame.clients.every(({ activity }) => activity === undefined), 10 * SECOND);
+  expect(await page.keys('etcd-1')).toHaveLength(1);
+  expect(page.notices.map(({ type }) => type)).not.toContain('branched');
+});

@@ -1,0 +1,19 @@
+/** What the page looks up in the run at the instant that is shown. Nothing is changed by it, and nothing traced. */
+
+import type { Session } from '#runtime/controller/session.ts';
+import { answerQuery } from '#runtime/data/answer-query.ts';
+import { readLogWindow } from '#runtime/data/read-log.ts';
+import type { Lookups } from '#protocol/controller.ts';
+
+export function lookups(session: Session): Lookups {
+  return {
+    log: (query) => session.ask(() => readLogWindow(session.shown, query)),
+    history: (query) => session.ask(() => session.travel.whole.historyOf(session.run, query)),
+    data: (query) =>
+      session.ask(() => {
+        const run = session.shown;
+        if (run === undefined) throw new Error('there is no run yet');
+        return answerQuery(run, query);
+      }),
+  };
+}

@@ -1,0 +1,80 @@
+/** Which run there is, and how it is taken away and brought back. */
+
+import type { Session } from '#runtime/controller/session.ts';
+import { stateToText } from '#runtime/share/given-state.ts';
+import { readGivenFile } from '#runtime/controller/open-file.ts';
+import { shareRun } from '#runtime/share/give-run.ts';
+import { readGivenRun } from '#runtime/share/link.ts';
+import { traceJson } from '#runtime/share/trace-json.ts';
+import { optionsFromInput } from '#sim/run/options.ts';
+import { newRunSpec } from '#sim/run/spec.ts';
+import { loadScenario } from '#sim/scenario/load.ts';
+import type { RunControls } from '#protocol/controller.ts';
+import type { OpenFileError } from '#protocol/shared-run.ts';
+
+async function openCopy(session: Session, text: string): Promise<OpenFileError | undefined> {
+  const loaded = loadScenario('copy.play', text, session.environment.programs);
+  if (loaded.type === 'error') return { type: 'script', message: loaded.message };
+  // No turn comes between the two: a command before the last put would begin a branch that lacks keys.
+  await Promise.all([
+    session.replace(() => session.keeper.beginSpec(loaded.spec)),
+    session.withRun(async (run) => {
+      while ((run.sim.nextStepAt() ?? Infinity) <= loaded.end && (await run.runNextStep())) await session.stops(run);
+      run.keepPresent();
+    }),
+  ]);
+  return undefined;
+}
+
+export function runControls(session: Session): RunControls {
+  const { environment, keeper } = session;
+
+  const requireCommandsLead = (): void => {
+    if (keeper.isFromDisks) throw new Error('it began from the disks of an earlier run, and its commands alone do not lead to it');
+  };
+
+  return {
+    newRun: (options) => session.replace(() => keeper.begin(options)),
+    startOver: () => session.startOver(() => keeper.startOver()),
+    deleteStored: () => session.startOver(() => keeper.deleteAll()),
+    bringBack: (id) => session.turn(() => session.comeBack(id)),
+    share: (view = {}) =>
+      session.ask(async () => {
+        requireCommandsLead();
+        const { run } = session;
+        const spec = run?.sim.spec() ?? newRunSpec(1, optionsFromInput({}).options);
+        const head = run && session.travel.whole.given(run);
+        const bookmarks = session.travel.branches.bookmarks.filter((each) => each.here).map(({ at, name }) => ({ at, name }));
+        // Before its first instant a run has no state yet.
+        const hasState = run !== undefined && head !== undefined && run.played >= 0;
+        const state = hasState ? stateToText({ at: run.played, ...(await run.checkpoint()) }) : undefined;
+        return shareRun(spec, { head, view, bookmarks, state });
+      }),
+    /** Made outside the turns: a long run takes seconds to play again, and the present goes on meanwhile. */
+    traceJson: async () => {
+      const run = session.shown;
+      if (run === undefined) return '';
+      requireCommandsLead();
+      return traceJson(environment, run.sim.spec(), Math.floor(run.playhead));
+    },
+    openFile: async (name, file, terminal, toEnd = false) => {
+      const read = readGivenFile(name, file, environment.programs);
+      if (read.type === 'error' || read.type === 'lesson') return read;
+      await session.replace(() => {
+        if (read.type === 'run') return keeper.openGiven(read.run);
+        session.updates.tellEnded([{ type: 'output', terminal, stderr: false, text: read.printed }]);
+        const run = keeper.beginSpec(read.spec);
+        if (toEnd) session.travel.whole.reaches(read.end);
+        return run;
+      });
+      return read.type === 'script' && toEnd ? { type: 'ok', end: read.end } : { type: 'ok' };
+    },
+    openCopy: (text) => openCopy(session, text),
+    openRun: async (text) => {
+      const read = readGivenRun(text);
+      if (read.type === 'error') return read;
+      await session.replace(() => keeper.openGiven(read.run));
+      return { type: 'ok' };
+    },
+  };
+}

@@ -1,0 +1,58 @@
+/** Time passes, stands still, goes a step or back. */
+
+import type { Session } from '#runtime/controller/session.ts';
+import type { LiveRun } from '#runtime/run/live-run.ts';
+import { playStep } from '#runtime/playback/playback.ts';
+import type { TimeControls } from '#protocol/controller.ts';
+
+export function timeControls(session: Session): TimeControls {
+  const { travel } = session;
+
+  /** Looks at another instant; time stands still for it. */
+  const look = (at: (run: LiveRun, lookNumber: number) => Promise<void>): Promise<void> => {
+    const lookNumber = travel.beginLook();
+    return session.turn(async () => {
+      const { run } = session;
+      if (run === undefined || session.hasFailed) return;
+      const before = travel.looking;
+      if (session.isPlaying) {
+        session.halt(run);
+        run.keepPresent();
+      }
+      await at(run, lookNumber);
+      if (before !== undefined || travel.looking !== undefined) session.updates.showAnew();
+    });
+  };
+
+  return {
+    play: () => session.withRun((run) => session.resume(run)),
+    pause: () =>
+      session.turn(() => {
+        const { run } = session;
+        if (run === undefined || travel.looking !== undefined) return;
+        session.halt(run);
+        run.keepPresent();
+      }),
+    step: (size) =>
+      session.withRun(async (run) => {
+        session.halt(run);
+        await playStep(run, size, session.stops);
+        run.keepPresent();
+        if (travel.whole.arrive(run)) session.updates.tapeChanged();
+      }),
+    seek: (at) => look((run, lookNumber) => travel.look(run, at, lookNumber)),
+    stepBack: (size) => look((run, lookNumber) => travel.lookBack(run, size, lookNumber)),
+    setSpeed: (pace) =>
+      session.turn(() => {
+        session.playback.pace = pace;
+      }),
+    setVisible: (visible) =>
+      session.turn(() => {
+        session.visible = visible;
+      }),
+    setReducedMotion: (reduced) =>
+      session.turn(() => {
+        session.playback.reducesMotion = reduced;
+      }),
+  };
+}

@@ -1,0 +1,108 @@
+/** What voters said to a candidate, and why: from the core's own reasons and the messages that carried them. */
+
+import { NO_NODE } from '#base/brand.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import { isRaft, isTrace, type IndexedEvent, type RaftOf } from '#runtime/explain/event-index.ts';
+import { about, idName, journeyOf, nameOf, simMemberAt, state, votersOf, type ExplainContext } from '#runtime/explain/context.ts';
+import { cutBefore, lastHeard, lifeBefore, lossOf } from '#runtime/explain/reach.ts';
+import type { BallotReason, WhyReason } from '#protocol/explain/why.ts';
+
+type Ballot = RaftOf<'vote-cast' | 'vote-rejected' | 'vote-ignored-in-lease'>;
+export const BALLOTS = ['vote-cast', 'vote-rejected', 'vote-ignored-in-lease'] as const;
+
+/** What each voter said to a campaign that began at a place, and why. */
+export function ballotsOf(context: ExplainContext, candidate: SimMember, from: number, pre: boolean): readonly WhyReason[] {
+  const id = candidate.status?.id;
+  const message = pre ? 'MsgPreVote' : 'MsgVote';
+  const voters = votersOf(context, candidate).slots.filter((slot) => slot !== candidate);
+  return voters.flatMap((voter): readonly WhyReason[] => {
+    const names = { voter: voter.name, candidate: candidate.name };
+    const said = context.index
+      .between(from, context.end)
+      .findLast(
+        (known) => known.actor === voter.actor && isRaft(known, BALLOTS) && known.raft.peer === id && known.raft.message === message,
+      );
+    if (said !== undefined && isRaft(said, BALLOTS)) {
+      const granted = said.raft.type === 'vote-cast';
+      return [about({ type: 'ballot', ...names, granted, pre }, said), ...(granted ? [] : whyRefused(context, said, said.raft))];
+    }
+    const { reason, known } = unanswered(context, candidate, voter, from, message);
+    return [state(context, { type: 'no-ballot', ...names, reason }, known)];
+  });
+}
+
+/** What keeps a voter's answer from a candidate that asked from a place of the trace on. */
+function unanswered(
+  context: ExplainContext,
+  candidate: SimMember,
+  voter: SimMember,
+  from: number,
+  message: string,
+): { readonly reason: BallotReason; readonly known: IndexedEvent | undefined } {
+  const { life, known } = lifeBefore(context, voter.actor, context.end);
+  if (life !== 'up') return { reason: life, known };
+  for (const way of [
+    [candidate.actor, voter.actor],
+    [voter.actor, candidate.actor],
+  ] as const) {
+    const cut = cutBefore(context, ...way, context.end);
+    if (cut.cut) return { reason: 'cut', known: cut.known };
+  }
+  const asked = context.index.lastTrace(
+    context.end,
+    ['message-sent'],
+    (event, each) => each.place >= from && each.actor === candidate.actor && event.message === message && event.to === voter.status?.id,
+  )?.known;
+  const journey = asked === undefined ? undefined : journeyOf(context, asked);
+  // A candidate asks when its own vote is on its disk.
+  if (journey === undefined) return { reason: 'not-asked', known: undefined };
+  if (journey.end === undefined) return { reason: 'on-the-way', known: asked };
+  const { event, known: ended } = journey.end;
+  return { reason: event.type === 'message-lost' ? lossOf(event) : 'unknown', known: ended };
+}
+
+/** Why a voter refused: its vote of this term, its log, or that it still hears a leader. */
+export function whyRefused(context: ExplainContext, known: IndexedEvent, event: Ballot): readonly WhyReason[] {
+  const voter = nameOf(context, known.actor);
+  const candidate = idName(context, event.peer);
+  if (event.type === 'vote-cast') return [];
+  if (event.type === 'vote-ignored-in-lease' || event.reason === 'follows-a-leader') {
+    const heard = lastHeard(context, known.actor, known.place);
+    const from = heard !== undefined && isTrace(heard, ['message-delivered']) ? nameOf(context, heard.trace.from) : undefined;
+    const leader = event.type === 'vote-ignored-in-lease' && event.lead !== NO_NODE ? idName(context, event.lead) : from;
+    // Of a voter that was frozen meanwhile only its own clock says how long that is.
+    const passed = heard === undefined ? Infinity : known.at - heard.at;
+    const micros = from === leader && passed < (simMemberAt(context, known.actor)?.config.electionMicros ?? 0) ? passed : undefined;
+    return [state(context, { type: 'in-lease', voter, leader, micros }, heard, known)];
+  }
+  switch (event.reason) {
+    case 'voted-for-other': {
+      const votedFor = idName(context, event.vote);
+      const own = votedFor === voter;
+      const actorNames = own
+        ? context.index.lastRaft(known.place, known.actor, ['became-candidate'], (each) => each.term === event.term)?.known
+        : context.index.lastRaft(known.place, known.actor, ['vote-cast'], (each) => each.message === 'MsgVote' && each.term === event.term)
+            ?.known;
+      return [about({ type: 'voted-for', voter, votedFor, term: event.term }, actorNames)];
+    }
+    case 'log-not-up-to-date':
+      return [comparedLogs(context, known, event)];
+    case 'lower-term':
+      return [about({ type: 'older-term', from: candidate, own: event.term }, known)];
+  }
+}
+
+function comparedLogs(context: ExplainContext, known: IndexedEvent, event: Ballot): WhyReason {
+  const [own, theirs] = [
+    { index: event.index, term: event.logTerm },
+    { index: event.peerIndex, term: event.peerLogTerm },
+  ];
+  const behind = theirs.term < own.term || (theirs.term === own.term && theirs.index < own.index);
+  const names = { voter: nameOf(context, known.actor), candidate: idName(context, event.peer) };
+  return state(context, { type: 'compared-logs', ...names, own, theirs, behind }, known, known);
+}
+
+/** Why a voter said yes. */
+export function whyGranted(context: ExplainContext, known: IndexedEvent, event: RaftOf<'vote-cast'>): readonly WhyReason[] {
+  return [comparedLogs(context, known, event)];
+}

@@ -1,0 +1,114 @@
+/** Why an event of the trace happened: what its kind has to say, and the chain of its causes. */
+
+import { about, happened, idName, journeyOf, journeyReason, nameOf, type ExplainContext } from '#runtime/explain/context.ts';
+import { isTrace, type IndexedEvent, type KnownRaft, type KnownTrace } from '#runtime/explain/event-index.ts';
+import { whyCandidate, whyCampaign, whyLeads, whyNewerTerm, whySilent, whySteppedDown } from '#runtime/explain/election.ts';
+import { whyGranted, whyRefused } from '#runtime/explain/ballots.ts';
+import { whyLost } from '#runtime/explain/message.ts';
+import { whyAppendRefused, whyCommitted, whyConflict, whySnapshot } from '#runtime/explain/replication.ts';
+import { whyWatchEnded } from '#runtime/explain/data.ts';
+import type { WhyReason } from '#protocol/explain/why.ts';
+
+/** Links of a chain at most. */
+const CHAIN_MAX = 14;
+
+/** The reasons that are peculiar to a kind of event. */
+export function eventReasons(context: ExplainContext, known: IndexedEvent): readonly WhyReason[] {
+  return known.raft === undefined ? traceReasons(context, known) : raftReasons(context, known);
+}
+
+function raftReasons(context: ExplainContext, known: KnownRaft): readonly WhyReason[] {
+  const { raft } = known;
+  switch (raft.type) {
+    case 'election-started':
+      return raft.reason === 'timeout' ? whySilent(context, known.actor, known) : whyCampaign(context, known.actor, known.place + 1);
+    case 'became-pre-candidate':
+      return whyCampaign(context, known.actor, known.place);
+    case 'became-candidate':
+      return whyCandidate(context, known);
+    case 'became-leader':
+      return whyLeads(context, known);
+    case 'became-follower':
+      return raft.reason === 'higher-term' || raft.reason === 'quorum-not-active'
+        ? whySteppedDown(context, known, raft)
+        : whyNewerTerm(context, known);
+    case 'vote-cast':
+      return whyGranted(context, known, raft);
+    case 'vote-rejected':
+    case 'vote-ignored-in-lease':
+      return whyRefused(context, known, raft);
+    case 'commit-advanced':
+      if (raft.reason === 'quorum') return whyCommitted(context, { known, event: raft }, raft.index);
+      return [];
+    case 'append-rejected':
+    case 'append-rejection-received':
+      return whyAppendRefused(context, known);
+    case 'conflict-found':
+      return whyConflict(context, known, raft);
+    case 'snapshot-sent':
+      return whySnapshot(context, known, raft);
+    case 'leader-found': {
+      const won = context.index.last(known.place, (each) => each.raft?.type === 'became-leader' && each.raft.term === raft.term);
+      return [
+        about({ type: 'follows', member: nameOf(context, known.actor), leader: idName(context, raft.leader), term: raft.term }, known),
+        ...happened(context, won),
+      ];
+    }
+    default:
+      return [];
+  }
+}
+
+function traceReasons(context: ExplainContext, known: KnownTrace): readonly WhyReason[] {
+  const event = known.trace;
+  switch (event.type) {
+    case 'message-lost': {
+      const sent = context.index.get(event.sent);
+      const journey = sent === undefined ? undefined : journeyOf(context, sent);
+      return journey === undefined ? [] : whyLost(context, journey);
+    }
+    case 'watch-cancelled':
+      return whyWatchEnded(context, known);
+    case 'member-crashed':
+      return [about({ type: 'crash', member: nameOf(context, event.member), reason: event.reason }, known)];
+    default:
+      return [];
+  }
+}
+
+/** The causes of an event, the nearest first: what the feed tells of, and the messages in between. */
+export function chainOf(context: ExplainContext, root: IndexedEvent): readonly WhyReason[] {
+  const chain: WhyReason[] = [];
+  const seen = new Set<number>([root.id]);
+  let from: IndexedEvent = root;
+  for (let known = context.index.get(root.cause); known !== undefined && chain.length < CHAIN_MAX; known = context.index.get(known.cause)) {
+    if (seen.has(known.id)) break;
+    seen.add(known.id);
+    chain.push(...linkOf(context, known, from));
+    from = known;
+  }
+  return chain;
+}
+
+/** A cause as the chain tells it; a message is told once, by its sending. */
+function linkOf(context: ExplainContext, known: IndexedEvent, effect: IndexedEvent): readonly WhyReason[] {
+  if (isTrace(known, ['message-sent'])) {
+    const journey = journeyOf(context, known);
+    return journey === undefined ? [] : [journeyReason(context, journey)];
+  }
+  if (isTrace(known, ['message-delivered'])) return [];
+  // Several events of one decision are one link: the one that the feed tells of.
+  const own = happened(context, known);
+  if (own.length > 0 || known.cause === effect.id) return own;
+  const twin = context.index
+    .between(known.place - 6, known.place + 7)
+    .find(
+      (each) =>
+        each.cause === known.cause &&
+        each.cause !== 0 &&
+        each.actor === known.actor &&
+        context.index.itemOf(each.id) !== undefined &&
+        each.place <= known.place,
+    );
+  return happened(context, twin);
+}

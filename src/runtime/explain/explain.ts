@@ -1,0 +1,144 @@
+/**
+ * Answers what the page asks about a selection: why it is as it is, what it is related to. Nothing is changed by
+ * asking, and nothing traced.
+ */
+
+import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
+import { happened, nameOf, type ExplainContext } from '#runtime/explain/context.ts';
+import { inspectMember, memberLog, memberMetrics } from '#runtime/explain/member-inspection.ts';
+import { relatedTo } from '#runtime/explain/related.ts';
+import { requestLifeOf, requestsOf } from '#runtime/explain/request-life.ts';
+import { whyCluster, whyLink, whyMember, whyEntryNow } from '#runtime/explain/cluster.ts';
+import { whyKey, whyLease, whyWatch } from '#runtime/explain/data.ts';
+import { whyLeads, winOf } from '#runtime/explain/election.ts';
+import { chainOf, eventReasons } from '#runtime/explain/event.ts';
+import { whyMessage } from '#runtime/explain/message.ts';
+import { callBehind, whyClient, whyRequest } from '#runtime/explain/request.ts';
+import type { Selection } from '#protocol/selection.ts';
+import type { WhyAnswer, WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
+
+interface Part {
+  readonly question: WhyQuestion;
+  readonly reasons: readonly WhyReason[];
+  readonly root: IndexedEvent | undefined;
+  /** What knows the root, if that is more than what is remembered at the instant that is shown. */
+  readonly rootIn?: ExplainContext | undefined;
+}
+
+/** Why it is as it is; the cluster if nothing is selected. */
+async function whyOf(context: ExplainContext, selection: Selection | undefined): Promise<WhyAnswer> {
+  const part = (await partOf(context, selection)) ??
+    (await forgottenPart(context, selection)) ?? { question: { type: 'forgotten' }, reasons: [], root: undefined };
+  // What is said of the instant that is shown needs no date.
+  const reasons = distinct(part.reasons).map((reason) => (reason.of === context.now ? { ...reason, of: undefined } : reason));
+  const known = new Set(reasons.filter(({ fact }) => fact.type === 'happened').map(({ event }) => event));
+  const chain =
+    part.root === undefined ? [] : distinct(chainOf(part.rootIn ?? context, part.root)).filter(({ event }) => !known.has(event));
+  return { question: part.question, reasons, chain };
+}
+
+async function partOf(context: ExplainContext, selection: Selection | undefined): Promise<Part | undefined> {
+  switch (selection?.type) {
+    case undefined:
+      return whyCluster(context);
+    case 'member':
+      return whyMember(context, selection.name);
+    case 'event':
+      return whyEvent(context, selection.id);
+    case 'message': {
+      const known = context.index.get(selection.id);
+      return known && (whyMessage(context, known) ?? whyUntold(context, known));
+    }
+    case 'entry':
+      return whyEntryNow(context, selection.member, selection.index, selection.term);
+    case 'request':
+      return whyRequest(context, selection.id);
+    case 'link':
+      return whyLink(context, selection.from, selection.to);
+    case 'client':
+      return whyClient(context, selection.name);
+    case 'key':
+      return whyKey(context, selection.key);
+    case 'lease':
+      return whyLease(context, selection.id);
+    case 'watch':
+      return whyWatch(context, selection.member, selection.client, selection.call, selection.watch);
+    case 'term':
+      return whyTerm(context, selection.term);
+  }
+}
+
+/** An event that is not remembered is asked about at its instant, which is played again for that. */
+async function forgottenPart(context: ExplainContext, selection: Selection | undefined): Promise<Part | undefined> {
+  if (selection?.type !== 'event' || context.index.get(selection.id) !== undefined || selection.at > context.now) return undefined;
+  const then = await context.earlier(selection.at);
+  return then && whyEvent(then, selection.id);
+}
+
+/** An event; a refused or failed answer is asked about as its request. */
+async function whyEvent(context: ExplainContext, id: number): Promise<Part | undefined> {
+  const known = context.index.get(id);
+  if (known === undefined) return undefined;
+  if (isTrace(known, ['request-received', 'request-answered', 'request-proposed', 'call-opened'])) {
+    const call = callBehind(context, known);
+    const request = call === undefined ? undefined : await whyRequest(context, call.id);
+    if (request !== undefined) return request;
+  }
+  const message = isTrace(known, ['message-sent']) ? whyMessage(context, known) : undefined;
+  if (message !== undefined) return message;
+  const item = context.index.itemOf(id);
+  if (item === undefined) return whyUntold(context, known);
+  return { question: { type: 'event', item }, reasons: eventReasons(context, known), root: known };
+}
+
+/**
+ * Reasons and lines of a log lead to events of which the feed is silent. One is asked about as its message, as what
+ * the feed tells of the same step, as its cause, or else as the member at which it happened.
+ */
+async function whyUntold(context: ExplainContext, known: IndexedEvent): Promise<Part | undefined> {
+  if (isTrace(known, ['message-delivered', 'message-lost'])) return whyEvent(context, known.trace.sent);
+  const call = callBehind(context, known);
+  if (call !== undefined) return whyRequest(context, call.id);
+  const told = context.index
+    .effectsOf(known.cause)
+    .findLast(({ id, actor, at }) => actor === known.actor && at === known.at && context.index.itemOf(id) !== undefined);
+  const actor = known.trace !== undefined && 'member' in known.trace ? known.trace.member : known.actor;
+  return (await whyEvent(context, told?.id ?? known.cause)) ?? whyMember(context, nameOf(context, actor));
+}
+
+async function whyTerm(context: ExplainContext, term: number): Promise<Part> {
+  const won = await winOf(context, term);
+  if (won !== undefined) {
+    const { q: then, known } = won;
+    return { question: { type: 'term', term }, reasons: [...happened(then, known), ...whyLeads(then, known)], root: known, rootIn: then };
+  }
+  const began = context.index.last(context.end, (known) => known.raft?.type === 'became-candidate' && known.raft.term === term);
+  return {
+    question: { type: 'term', term },
+    reasons: [...happened(context, began), ...(began === undefined ? [] : eventReasons(context, began))],
+    root: began,
+  };
+}
+
+/** The same reason is given once. */
+function distinct(reasons: readonly WhyReason[]): readonly WhyReason[] {
+  const seen = new Set<string>();
+  return reasons.filter(({ fact, event }) => {
+    const key = fact.type === 'happened' ? `event/${event}` : JSON.stringify(fact);
+    if (seen.has(key)) return false;
+    seen.add(key);
+    return true;
+  });
+}
+
+/** Everything that is answered here; loaded when somebody asks for the first time. */
+export const answers = {
+  why: whyOf,
+  related: relatedTo,
+  requests: requestsOf,
+  life: requestLifeOf,
+  member: inspectMember,
+  log: memberLog,
+  metrics: memberMetrics,
+};
+export type Answers = typeof answers;

@@ -1,0 +1,119 @@
+/** A member in every detail, its log lines and its metrics: asked of the member, the world and the remembered trace. */
+
+import { nodeId } from '#base/brand.ts';
+import { decodePlain, type Serializable } from '#base/serializable.ts';
+import type { DiskAnswer } from '#etcd/server/contract/inspection.ts';
+import { LOG_LEVELS } from '#etcd/server/contract/log-lines.ts';
+import { logLine } from '#etcd/raft/text/log-text.ts';
+import { askRaft, idName, simMemberNamed, type ExplainContext } from '#runtime/explain/context.ts';
+import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
+import type { LogLevelName, MemberInspection, MemberLogLine, MemberLogQuery } from '#protocol/explain/member-inspection.ts';
+
+/** Lines in one answer, the newest. */
+const LINES_MAX = 300;
+/** Faults of a disk that are listed, the newest. */
+const FAULTS_MAX = 5;
+
+/** Undefined if it does not run. */
+export async function inspectMember(context: ExplainContext, name: string): Promise<MemberInspection | undefined> {
+  const slot = simMemberNamed(context, name);
+  if (slot === undefined) return undefined;
+  const [raft, plain] = await Promise.all([askRaft(context, slot), context.run.ask(slot.actor, { type: 'disk' })]);
+  if (raft === undefined || plain === undefined) return undefined;
+  const disk = plain as unknown as DiskAnswer; // the member's own type, of the same build
+  const wal = disk.files.filter((file) => file.name.endsWith('.wal'));
+  const nameOrNone = (id: bigint): string | undefined => (id === 0n ? undefined : idName(context, id));
+  return {
+    name,
+    term: raft.term,
+    vote: nameOrNone(raft.vote),
+    commit: raft.commit,
+    stable: raft.stable,
+    applied: raft.applied,
+    elapsedTicks: raft.electionElapsed,
+    timeoutTicks: raft.electionTimeout,
+    tickMicros: context.actorNames.heartbeatMicros,
+    voters: raft.voters.map((id) => idName(context, nodeId(id))),
+    learners: raft.learners.map((id) => idName(context, nodeId(id))),
+    transferee: nameOrNone(raft.transferee),
+    proposals: raft.proposals,
+    reads: raft.reads,
+    saves: raft.saves,
+    unapplied: Math.max(0, raft.commit - raft.applied),
+    leaderChanges: raft.leaderChanges,
+    clockRate: slot.clock.rate,
+    disk: {
+      files: disk.files,
+      segments: wal.length,
+      walBytes: wal.reduce((sum, file) => sum + file.bytes, 0),
+      snapshotIndex: disk.snapshotIndex,
+      dbBytes: disk.dbSize,
+      dbBytesInUse: disk.dbSizeInUse,
+      latency: [slot.latency.wal.minMicros, slot.latency.wal.maxMicros],
+      faults: faultsOf(context, slot.actor),
+    },
+  };
+}
+
+function faultsOf(context: ExplainContext, actor: number): readonly string[] {
+  const isOurs = (known: IndexedEvent): boolean => isTrace(known, ['disk-changed']) && known.trace.member === actor;
+  const found: string[] = [];
+  for (let place = context.end; found.length < FAULTS_MAX;) {
+    const known = context.index.last(place, isOurs);
+    if (known === undefined || !isTrace(known, ['disk-changed'])) break;
+    found.unshift(known.trace.setting);
+    ({ place } = known);
+  }
+  return found;
+}
+
+const LEVELS: readonly LogLevelName[] = ['debug', 'info', 'warn', 'error', 'fatal'];
+const levelOf = (name: string | undefined): LogLevelName => LEVELS.find((level) => level === name) ?? 'info';
+
+/** The newest lines of a member's log that are wanted, oldest first. */
+export function memberLog(context: ExplainContext, { member, level, text }: MemberLogQuery): readonly MemberLogLine[] {
+  const slot = simMemberNamed(context, member);
+  const least = LEVELS.indexOf(level);
+  const words = text
+    .toLowerCase()
+    .split(/\s+/)
+    .filter((word) => word !== '');
+  const lines: MemberLogLine[] = [];
+  const own = context.index.between(0, context.end).filter((known) => known.actor === slot?.actor);
+  for (let at = own.length - 1; at >= 0 && lines.length < LINES_MAX; at--) {
+    const known = own[at];
+    const line = known === undefined ? undefined : lineOf(known, nodeId(slot?.status?.id ?? 0n));
+    if (line === undefined || LEVELS.indexOf(line.level) < least) continue;
+    const lower = `${line.logger} ${line.text}`.toLowerCase();
+    if (words.every((word) => lower.includes(word))) lines.unshift(line);
+  }
+  return lines;
+}
+
+function lineOf(known: IndexedEvent, self: ReturnType<typeof nodeId>): MemberLogLine | undefined {
+  const base = { event: known.id, at: known.at };
+  if (known.raft !== undefined) {
+    const line = logLine(known.raft, self);
+    return line === undefined ? undefined : { ...base, level: levelOf(line.level.toLowerCase()), logger: 'raft', text: line.text };
+  }
+  if (!isTrace(known, ['log'])) return undefined;
+  const { level, logger, message, fields } = known.trace;
+  return { ...base, level: levelOf(LOG_LEVELS[level]), logger, text: `${message}${fieldsText(decodePlain(fields))}` };
+}
+
+function fieldsText(fields: Serializable): string {
+  if (typeof fields !== 'object' || fields === null || Array.isArray(fields) || fields instanceof Uint8Array) return '';
+  return Object.entries(fields)
+    .map(
+      ([name, value]) =>
+        ` ${name}=${typeof value === 'object' ? JSON.stringify(value, (_, each: unknown) => (typeof each === 'bigint' ? each.toString(16) : each)) : String(value)}`,
+    )
+    .join('');
+}
+
+/** The text of `/metrics`; empty if the member does not run. */
+export async function memberMetrics(context: ExplainContext, member: string): Promise<string> {
+  const slot = simMemberNamed(context, member);
+  const answer = slot === undefined ? undefined : await context.run.ask(slot.actor, { type: 'metrics' });
+  return (answer as unknown as { readonly text: string } | undefined)?.text ?? ''; // the member's own type, of the same build
+}

@@ -1,0 +1,144 @@
+/** Why a message travels, arrived or was lost, and what led to it. */
+
+import {
+  about,
+  commandOf,
+  happened,
+  journeyFact,
+  journeyOf,
+  nameOf,
+  simMemberAt,
+  state,
+  type ExplainContext,
+  type Journey,
+} from '#runtime/explain/context.ts';
+import { cutBefore, lifeBefore } from '#runtime/explain/reach.ts';
+import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
+import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
+
+interface Answer {
+  readonly question: WhyQuestion;
+  readonly reasons: readonly WhyReason[];
+  readonly root: IndexedEvent | undefined;
+}
+
+/** A message between members. @param sent the event that sent it */
+export function whyMessage(context: ExplainContext, sent: IndexedEvent): Answer | undefined {
+  const journey = journeyOf(context, sent);
+  if (journey === undefined) return whyCallMessage(context, sent);
+  const fact = journeyFact(context, journey);
+  if (fact.type !== 'message') return undefined;
+  const { kind, from, to } = fact;
+  const reasons = fact.state === 'lost' ? whyLost(context, journey) : [];
+  return {
+    question: { type: 'message', kind, from, to, state: fact.state },
+    reasons: [journey.end === undefined ? state(context, fact, sent) : about(fact, journey.end.known), ...reasons],
+    root: sent,
+  };
+}
+
+/** Why it did not get there. */
+export function whyLost(context: ExplainContext, { sent, from, to, end }: Journey): readonly WhyReason[] {
+  if (end?.event.type !== 'message-lost') return [];
+  const names = { from: nameOf(context, from), to: nameOf(context, to) };
+  switch (end.event.reason) {
+    case 'cut': {
+      const cut = cutOnTheWay(context, from, to, sent, end.known);
+      return cut === undefined ? [] : [state(context, { type: 'blocked', ...names }, cut.known, cut.when), ...happened(context, cut.known)];
+    }
+    case 'loss': {
+      const changed = context.index.lastTrace(sent.place, ['link-changed'], (event) => event.from === from && event.to === to);
+      return [state(context, { type: 'by-chance', ...names }, changed?.known, sent), ...happened(context, changed?.known)];
+    }
+    case 'tls':
+      return [];
+    case 'dead': {
+      const { known } = lifeBefore(context, to, end.known.place);
+      return happened(context, known);
+    }
+    default: {
+      const command = context.index.last(end.known.place, (known) => {
+        const line = commandOf(known);
+        return line?.type === 'message' && line.event === sent.id;
+      });
+      if (command !== undefined) return [about({ type: 'dropped-by-visitor' }, command)];
+      return [
+        state(context, { type: 'inbox-full', member: nameOf(context, to) }, lifeBefore(context, to, end.known.place).known, end.known),
+      ];
+    }
+  }
+}
+
+/**
+ * The cut that took a message: it was there when that was sent, or came while it was under way, and may have been
+ * mended before the loss is noticed.
+ */
+function cutOnTheWay(
+  context: ExplainContext,
+  from: number,
+  to: number,
+  sent: IndexedEvent,
+  end: IndexedEvent,
+): { readonly when: IndexedEvent; readonly known: IndexedEvent | undefined } | undefined {
+  const changes = context.index.between(sent.place, end.place).filter((known) => isTrace(known, ['network-partitioned', 'link-changed']));
+  for (const when of [sent, ...changes]) {
+    const { cut, known } = cutBefore(context, from, to, when.place + 1);
+    if (cut) return { when, known };
+  }
+  return undefined;
+}
+
+/** A piece of a call, an answer or a watch event; undefined for one that neither travels nor arrived. */
+function whyCallMessage(context: ExplainContext, known: IndexedEvent): Answer | undefined {
+  const delivered = isTrace(known, ['call-delivered'])
+    ? known
+    : context.index.effectsOf(known.id).find((each) => isTrace(each, ['call-delivered']));
+  const root = isTrace(known, ['call-delivered']) ? (context.index.get(known.cause) ?? known) : known;
+  const arrived =
+    delivered !== undefined && delivered.place < context.end && isTrace(delivered, ['call-delivered']) ? delivered : undefined;
+  const names = callEnds(context, root, arrived?.trace);
+  if (names === undefined || (arrived === undefined && isOver(context, root))) return undefined;
+  const state = arrived === undefined ? ('travels' as const) : ('arrived' as const);
+  const micros = arrived === undefined ? undefined : arrived.at - root.at;
+  return {
+    question: { type: 'message', ...names, state },
+    reasons: [about({ type: 'message', ...names, state, micros, loss: undefined }, arrived ?? root)],
+    root,
+  };
+}
+
+/** Whether a piece of a call will not arrive any more: it was refused, or its client has ended the call. */
+function isOver(context: ExplainContext, { id, actor, trace }: IndexedEvent): boolean {
+  if (context.index.effectsOf(id).some((each) => each.place < context.end && isTrace(each, ['message-lost']))) return true;
+  if (trace === undefined || !('call' in trace)) return false;
+  return context.run.sim.core.clients.get('client' in trace ? trace.client : actor)?.calls.has(trace.call) !== true;
+}
+
+type Ends = Pick<Extract<WhyQuestion, { readonly type: 'message' }>, 'kind' | 'from' | 'to'>;
+
+function callEnds(
+  context: ExplainContext,
+  root: IndexedEvent,
+  arrived: { readonly client: number; readonly member: number } | undefined,
+): Ends | undefined {
+  const event = root.trace;
+  switch (event?.type) {
+    case 'call-opened':
+    case 'call-sent': {
+      const member = arrived?.member ?? context.run.sim.core.clients.get(root.actor)?.calls.get(event.call)?.member;
+      return {
+        kind: 'call',
+        from: nameOf(context, root.actor),
+        to: member === undefined || simMemberAt(context, member) === undefined ? '' : nameOf(context, member),
+      };
+    }
+    case 'request-answered':
+      return { kind: 'reply', from: nameOf(context, root.actor), to: nameOf(context, event.client) };
+    case 'watch-delivered':
+    case 'watch-created':
+    case 'watch-cancelled':
+      return { kind: 'watch-event', from: nameOf(context, root.actor), to: nameOf(context, event.client) };
+    default:
+      return undefined;
+  }
+}

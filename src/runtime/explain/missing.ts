@@ -1,0 +1,99 @@
+/** What a leader knows of an entry on the disks of others, and what keeps it from learning more. */
+
+import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import type { IndexedEvent } from '#runtime/explain/event-index.ts';
+import { journeyOf, majorityOf, state, votersOf, type ExplainContext } from '#runtime/explain/context.ts';
+import { cutBefore, lifeBefore, lossOf } from '#runtime/explain/reach.ts';
+import type { MissingReason, WhyReason } from '#protocol/explain/why.ts';
+
+/** What keeps a voter's acknowledgement from a leader. */
+export function missingOf(
+  context: ExplainContext,
+  leader: SimMember,
+  voter: SimMember,
+  index: number,
+  raft: RaftAnswer,
+): { readonly reason: MissingReason; readonly known: IndexedEvent | undefined } {
+  const { life, known } = lifeBefore(context, voter.actor, context.end);
+  if (life !== 'up') return { reason: life, known };
+  for (const [from, to] of [
+    [leader.actor, voter.actor],
+    [voter.actor, leader.actor],
+  ] as const) {
+    const cut = cutBefore(context, from, to, context.end);
+    if (cut.cut) return { reason: 'cut', known: cut.known };
+  }
+  const progress = raft.progress.find(({ id }) => id === voter.status?.id);
+  if (progress?.state === 'snapshot')
+    return {
+      reason: 'snapshot',
+      known: context.index.lastRaft(context.end, leader.actor, ['snapshot-sent'], (event) => event.peer === voter.status?.id)?.known,
+    };
+  const ack = context.index.lastTrace(
+    context.end,
+    ['message-sent'],
+    (event, each) =>
+      each.actor === voter.actor &&
+      event.message === 'MsgAppResp' &&
+      event.to === leader.status?.id &&
+      event.index >= index &&
+      !event.reject,
+  );
+  const acknowledged = ack && notArrived(context, ack.known);
+  if (acknowledged !== undefined) return acknowledged;
+  const sent = context.index.lastTrace(
+    context.end,
+    ['message-sent'],
+    (event, each) =>
+      each.actor === leader.actor &&
+      event.message === 'MsgApp' &&
+      event.to === voter.status?.id &&
+      event.index < index &&
+      index <= event.index + event.entries,
+  );
+  const carried = sent && notArrived(context, sent.known);
+  if (carried !== undefined) return carried;
+  if ((voter.status?.lastIndex ?? 0) >= index && (voter.status?.saving ?? 0) > 0)
+    return {
+      reason: 'saving',
+      known: context.index.lastTrace(context.end, ['save-submitted'], (event, each) => each.actor === voter.actor && event.sync)?.known,
+    };
+  const isSent = progress?.state === 'replicate' && progress.next > index;
+  return { reason: isSent ? 'unanswered' : 'behind', known: sent?.known };
+}
+
+/** What keeps a message that is not there yet; undefined if it has arrived. */
+function notArrived(
+  context: ExplainContext,
+  sent: IndexedEvent,
+): { readonly reason: MissingReason; readonly known: IndexedEvent } | undefined {
+  const journey = journeyOf(context, sent);
+  if (journey === undefined || journey.end?.event.type === 'message-delivered') return undefined;
+  return journey.end === undefined
+    ? { reason: 'on-the-way', known: sent }
+    : { reason: lossOf(journey.end.event), known: journey.end.known };
+}
+
+/** The acknowledgements that a leader has for an index, and those that it lacks. */
+export function acknowledgements(
+  context: ExplainContext,
+  leader: SimMember,
+  index: number,
+  raft: RaftAnswer,
+): { readonly reasons: readonly WhyReason[]; readonly have: number; readonly needed: number } {
+  const voters = votersOf(context, leader);
+  const match = (slot: SimMember): number =>
+    slot === leader ? raft.stable : (raft.progress.find(({ id }) => id === slot.status?.id)?.match ?? 0);
+  const holders = voters.slots.filter((slot) => match(slot) >= index);
+  const missing = voters.slots.filter((slot) => match(slot) < index);
+  const needed = majorityOf(voters.count);
+  const held = state(context, { type: 'holders', index, holders: holders.map(({ name }) => name), needed, of: voters.count });
+  const lacks = missing.map((voter) => {
+    if (voter === leader)
+      return state(context, { type: 'missing-ack', index, leader: leader.name, voter: voter.name, reason: 'saving', match: match(voter) });
+    const { reason, known } = missingOf(context, leader, voter, index, raft);
+    return state(context, { type: 'missing-ack', index, leader: leader.name, voter: voter.name, reason, match: match(voter) }, known);
+  });
+  return { reasons: [held, ...lacks], have: holders.length, needed };
+}

@@ -1,0 +1,249 @@
+/**
+ * Why a request hangs, failed or is done: where it stands between its client, its member, the leader, the log, the
+ * store and back.
+ */
+
+import { endpointOf } from '#base/text/member-urls.ts';
+import { NO_NODE, nodeId } from '#base/brand.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import { about, askRaft, happened, journeyReason, nameOf, simMemberAt, state, type ExplainContext } from '#runtime/explain/context.ts';
+import { cutBefore, lifeBefore, notServing, silenceOf } from '#runtime/explain/reach.ts';
+import { isTrace, type IndexedEvent } from '#runtime/explain/event-index.ts';
+import { isStreamCall, outcomeOf, traceRequest, type RequestTrace } from '#runtime/explain/request-trace.ts';
+import { whyEntryNow, whyNoLeader } from '#runtime/explain/cluster.ts';
+import { hasLost, whyCommitted, whyStale } from '#runtime/explain/replication.ts';
+import type { WhyQuestion, WhyReason } from '#protocol/explain/why.ts';
+
+interface Answer {
+  readonly question: WhyQuestion;
+  readonly reasons: readonly WhyReason[];
+  readonly root: IndexedEvent | undefined;
+}
+
+/** @param id the event that opened its call */
+export async function whyRequest(context: ExplainContext, id: number): Promise<Answer | undefined> {
+  const trace = traceRequest(context, id);
+  if (trace === undefined) return undefined;
+  const member = trace.delivered === undefined ? memberAsked(context, trace)?.name : nameOf(context, trace.delivered.event.member);
+  const outcome = outcomeOf(trace);
+  const state = isStreamCall(trace.opened.event.method) ? (STREAM_STATES[outcome] ?? outcome) : outcome;
+  const question: WhyQuestion = { type: 'request', label: labelOf(trace), member, state };
+  return { question, ...(await requestReasons(context, trace, state)) };
+}
+
+/** A stream is done or given up when its client ends it. */
+const STREAM_STATES: Partial<Record<string, 'streams' | 'closed'>> = { waiting: 'streams', done: 'closed', 'given-up': 'closed' };
+
+async function requestReasons(
+  context: ExplainContext,
+  trace: RequestTrace,
+  what: Extract<WhyQuestion, { readonly type: 'request' }>['state'],
+): Promise<Omit<Answer, 'question'>> {
+  const { opened, answered, ended, failed, cancelled } = trace;
+  const client = nameOf(context, trace.client);
+  switch (what) {
+    case 'done':
+      return { reasons: doneReasons(context, trace), root: ended?.known };
+    case 'failed':
+      return {
+        reasons: [...errorReasons(trace), ...(isRefusal(trace) ? [] : await lastReasons(context, trace))],
+        root: answered?.known ?? ended?.known ?? failed?.known,
+      };
+    case 'given-up': {
+      // A program that is ended takes its calls with it.
+      const signal = cancelled === undefined ? undefined : context.index.get(cancelled.cause);
+      const isEnded = signal !== undefined && isTrace(signal, ['process-signalled', 'command']);
+      const gaveUp = about({ type: isEnded ? 'closed-by-client' : 'deadline', client }, cancelled);
+      return { reasons: [gaveUp, ...(await lastReasons(context, trace))], root: cancelled };
+    }
+    case 'waiting':
+      return { reasons: await stuckReasons(context, trace), root: opened.known };
+    case 'streams':
+      return { reasons: [state(context, { type: 'streams' }, opened.known)], root: opened.known };
+    case 'closed': {
+      const end = cancelled ?? ended?.known;
+      return { reasons: cancelled === undefined ? [] : [about({ type: 'closed-by-client', client }, cancelled)], root: end };
+    }
+  }
+}
+
+/** What it is about: the words of its command, or the name of its method. */
+export function labelOf({ opened }: RequestTrace): string {
+  return opened.known.label === '' ? (opened.event.method.split('/').at(-1) ?? '') : opened.known.label;
+}
+
+/** The member that listens at the endpoint that the client named. */
+function memberAsked(context: ExplainContext, trace: RequestTrace): SimMember | undefined {
+  const open = context.run.sim.core.clients.get(trace.client)?.calls.get(trace.opened.event.call);
+  if (open !== undefined) return simMemberAt(context, open.member);
+  const { endpoint } = trace.opened.event;
+  return context.run.sim.core.slots.find((slot) =>
+    [...slot.config.clientUrls, ...slot.config.listenClientUrls].some((url) => url.endsWith(endpointOf(endpoint))),
+  );
+}
+
+const UNKNOWN_EFFECT = /timed out|deadline exceeded|unavailable|leader changed|lost leader|connection|EOF/i;
+
+/** What an error says, and whether the request may have taken effect all the same. */
+function errorOf({ answered, ended, failed }: RequestTrace): { readonly text: string; readonly effect: 'none' | 'unknown' } {
+  const text = answered?.event.message ?? ended?.event.message ?? failed?.event.reason ?? '';
+  return { text, effect: failed?.event.reason !== 'refused' && UNKNOWN_EFFECT.test(text) ? 'unknown' : 'none' };
+}
+
+const errorReasons = (trace: RequestTrace): readonly WhyReason[] => [
+  about({ type: 'error', ...errorOf(trace) }, trace.answered?.known ?? trace.ended?.known ?? trace.failed?.known),
+];
+
+/** A member looked at it and said no: how far it had come has nothing to do with that. */
+const isRefusal = (trace: RequestTrace): boolean =>
+  trace.failed === undefined && errorOf(trace).effect === 'none' && !/no leader/.test(errorOf(trace).text);
+
+/** Where it stood, and what kept it there, just before it ended: the cluster may be another since. */
+async function lastReasons(
+  context: ExplainContext,
+  { opened, answered, cancelled, failed, ended }: RequestTrace,
+): Promise<readonly WhyReason[]> {
+  const end = answered?.known ?? cancelled ?? failed?.known ?? ended?.known;
+  if (end === undefined || end.at <= opened.known.at) return [];
+  const then = await context.earlier(end.at - 1);
+  const trace = then && traceRequest(then, opened.known.id);
+  return then === undefined || trace === undefined ? [] : stuckReasons(then, trace);
+}
+
+function doneReasons(context: ExplainContext, trace: RequestTrace): readonly WhyReason[] {
+  const { answered, commit, readConfirmed, index } = trace;
+  if (commit !== undefined && index !== undefined) return [...happened(context, answered?.known), ...whyCommitted(context, commit, index)];
+  return [...happened(context, answered?.known), ...(readConfirmed === undefined ? [] : happened(context, readConfirmed.known))];
+}
+
+/** Where it stands, and what keeps it there. */
+async function stuckReasons(context: ExplainContext, trace: RequestTrace): Promise<readonly WhyReason[]> {
+  const { delivered, received, answered, reply } = trace;
+  if (answered !== undefined) return reply === undefined && trace.ended === undefined ? answerHeld(context, trace) : [];
+  if (delivered === undefined || received === undefined) return notReceived(context, trace);
+  const member = simMemberAt(context, received.actor);
+  if (member === undefined) return [];
+  const { life, known } = lifeBefore(context, member.actor, context.end);
+  if (life !== 'up')
+    return [state(context, { type: 'endpoint-silent', member: member.name, reason: life }, known), ...happened(context, known)];
+  if (trace.readWaiting !== undefined) return readReasons(context, trace, member);
+  if (trace.proposed === undefined) return member.status?.lead === NO_NODE ? noLeaderReasons(context, member) : [];
+  return writeReasons(context, trace, member);
+}
+
+function answerHeld(context: ExplainContext, trace: RequestTrace): readonly WhyReason[] {
+  const member = nameOf(context, trace.answered?.known.actor ?? 0);
+  const client = nameOf(context, trace.client);
+  const cut = cutBefore(context, trace.answered?.known.actor ?? 0, trace.client, context.end);
+  return cut.cut
+    ? [state(context, { type: 'held-by-network', client, member }, cut.known)]
+    : [state(context, { type: 'answer-on-the-way', member, client }, trace.answered?.known)];
+}
+
+/** It has not been taken by its member. */
+async function notReceived(context: ExplainContext, trace: RequestTrace): Promise<readonly WhyReason[]> {
+  const member = memberAsked(context, trace);
+  if (member === undefined) return [];
+  const { life, known } = lifeBefore(context, member.actor, context.end);
+  if (life !== 'up')
+    return [state(context, { type: 'endpoint-silent', member: member.name, reason: life }, known), ...happened(context, known)];
+  const cut = cutBefore(context, trace.client, member.actor, context.end);
+  if (cut.cut) return [state(context, { type: 'held-by-network', client: nameOf(context, trace.client), member: member.name }, cut.known)];
+  if (trace.delivered !== undefined) {
+    const reasons = await notServing(context, member);
+    if (reasons.length > 0) return [...reasons, ...(member.status?.lead === NO_NODE ? whyNoLeader(context, member) : [])];
+  }
+  // Nobody ran there when it came, and the client is yet to hear of it.
+  const lost = context.index
+    .effectsOf(trace.opened.known.id)
+    .find((known) => isTrace(known, ['message-lost']) && known.place < context.end);
+  const call = { type: 'message', kind: 'call', from: nameOf(context, trace.client), to: member.name } as const;
+  return lost === undefined
+    ? [state(context, { ...call, state: 'travels', micros: undefined, loss: undefined }, trace.opened.known)]
+    : [about({ ...call, state: 'lost', micros: lost.at - trace.opened.known.at, loss: isTlsLoss(lost) ? 'tls' : 'dead' }, lost)];
+}
+
+const isTlsLoss = (known: IndexedEvent): boolean => isTrace(known, ['message-lost']) && known.trace.reason === 'tls';
+
+/** The member knows no leader to propose it to. */
+function noLeaderReasons(context: ExplainContext, member: SimMember): readonly WhyReason[] {
+  return [state(context, { type: 'waits-for-leader', member: member.name }), ...whyNoLeader(context, member)];
+}
+
+async function readReasons(context: ExplainContext, trace: RequestTrace, member: SimMember): Promise<readonly WhyReason[]> {
+  const { readConfirmed, readWaiting, readAsked } = trace;
+  if (readConfirmed !== undefined) {
+    const applied = member.status?.applied ?? 0;
+    return applied < readConfirmed.event.index
+      ? [state(context, { type: 'waits-to-apply', member: member.name, index: readConfirmed.event.index, applied }, readConfirmed.known)]
+      : [];
+  }
+  const lead = member.status?.lead ?? nodeId(0n);
+  const leader = lead === 0n ? undefined : context.run.sim.core.slotById.get(lead);
+  const waits = state(context, { type: 'waits-for-read-index', member: member.name, leader: leader?.name }, readWaiting);
+  if (leader === undefined) return [waits, ...whyNoLeader(context, member)];
+  const asked = readAsked === undefined ? [] : [journeyReason(context, readAsked)];
+  const silent = leader === member ? undefined : silenceOf(context, leader.actor, member.actor, context.end);
+  const isLeading = leader.life === 'up' && leader.status?.role === 'leader';
+  if (isLeading && (leader === member || hasLost(context, leader))) {
+    const raft = hasLost(context, leader) ? await askRaft(context, leader) : undefined;
+    return [waits, ...asked, ...(raft === undefined ? [] : whyStale(context, leader, raft))];
+  }
+  const reason = silent?.reason === 'unknown' && !isLeading ? 'not-leading' : silent?.reason;
+  const why = { type: 'silent', member: leader.name, to: member.name } as const;
+  return [waits, ...asked, ...(reason === undefined || reason === 'unknown' ? [] : [state(context, { ...why, reason }, silent?.known)])];
+}
+
+async function writeReasons(context: ExplainContext, trace: RequestTrace, member: SimMember): Promise<readonly WhyReason[]> {
+  const { forward, leader, index, proposed, commit } = trace;
+  const leading = leader === undefined ? undefined : simMemberAt(context, leader);
+  if (forward !== undefined && leading !== undefined) {
+    const arrived = forward.end?.event.type === 'message-delivered';
+    const passed = state(context, { type: 'forwarded-to', member: member.name, leader: leading.name, arrived }, proposed?.known);
+    if (!arrived || index === undefined) return [passed, journeyReason(context, forward), ...leaderSilent(context, leading, member)];
+  }
+  if (index === undefined || leading === undefined) return [];
+  if (commit === undefined) {
+    const entry = await whyEntryNow(context, leading.name, index, trace.appended?.event.term ?? 0);
+    return entry.reasons;
+  }
+  const applied = member.status?.applied ?? 0;
+  if (applied >= index) return [];
+  const committer = simMemberAt(context, commit.known.actor);
+  // Who was started again since may not know any more what it committed.
+  const committed = committer?.status?.commit ?? 0;
+  if (committer !== undefined && committed >= index && (member.status?.commit ?? 0) < index) {
+    const untold = { type: 'not-told', member: member.name, leader: committer.name, commit: committed } as const;
+    return [state(context, untold, commit.known), ...leaderSilent(context, committer, member)];
+  }
+  return [state(context, { type: 'waits-to-apply', member: member.name, index, applied }, commit.known)];
+}
+
+function leaderSilent(context: ExplainContext, leader: SimMember, member: SimMember): readonly WhyReason[] {
+  const { reason, known } = silenceOf(context, leader.actor, member.actor, context.end);
+  return reason === 'unknown'
+    ? []
+    : [state(context, { type: 'silent', member: leader.name, to: member.name, reason }, known), ...happened(context, known)];
+}
+
+/** What a client waits for or did last. */
+export async function whyClient(context: ExplainContext, name: string): Promise<Answer | undefined> {
+  const client = [...context.run.sim.core.clients.values()].find((each) => each.name === name);
+  const opened =
+    client === undefined
+      ? undefined
+      : context.index.lastTrace(context.end, ['call-opened'], (_event, known) => known.actor === client.actor);
+  if (opened === undefined) return { question: { type: 'client', client: name }, reasons: [], root: undefined };
+  return whyRequest(context, opened.known.id);
+}
+
+/** The call that an event belongs to, if it belongs to one. */
+export function callBehind(context: ExplainContext, known: IndexedEvent): IndexedEvent | undefined {
+  const event = known.trace;
+  if (event === undefined || !('call' in event)) return undefined;
+  const client = 'client' in event ? event.client : known.actor;
+  return context.index.last(
+    known.place + 1,
+    (each) => each.actor === client && isTrace(each, ['call-opened']) && each.trace.call === event.call,
+  );
+}

@@ -1,0 +1,119 @@
+/** Asks what can be asked at random instants of a run, and holds each claim of the answers against the run. */
+
+import type { Prng } from '#base/prng.ts';
+import type { LiveRun } from '#runtime/run/live-run.ts';
+import { answers } from '#runtime/explain/explain.ts';
+import type { ExplainContext } from '#runtime/explain/context.ts';
+import { holds } from '#runtime/explain/testing/claims.ts';
+import { Moment } from '#runtime/explain/testing/moment.ts';
+import { pageLies } from '#runtime/explain/testing/page-claims.ts';
+import { isForgotten, isTrueQuestion, selectionsAt } from '#runtime/explain/testing/questions.ts';
+import type { Witness } from '#runtime/explain/testing/witness.ts';
+import type { RandomRun } from '#runtime/explain/testing/random-run.ts';
+import type { WhyReason } from '#protocol/explain/why.ts';
+
+/** How much was asked and held against runs so far. Mutable. */
+export class Tally {
+  present = 0;
+  past = 0;
+  /** How often each kind of question was answered, and each kind of reason given. */
+  readonly questions = new Map<string, number>();
+  readonly claims = new Map<string, number>();
+}
+
+const count = (counts: Map<string, number>, kind: string): void => void counts.set(kind, (counts.get(kind) ?? 0) + 1);
+
+/** How closely a run is questioned. */
+export interface Questioning {
+  /** Instants of the present, all over the run. */
+  readonly present: number;
+  /** Instants of the past, when the run has ended. */
+  readonly past: number;
+  /** Of what can be asked at an instant, how much is. */
+  readonly share: number;
+  /** For how many of the questions an earlier instant may be played again; for the others it is forgotten. */
+  readonly replayed: number;
+}
+
+/** Virtual µs in which the instants of the past lie: going to each from a checkpoint would cost more than all else. */
+const PAST_MICROS = 1_000_000;
+
+/** What is said of a run at random instants and is not so. */
+export async function liesIn(run: RandomRun, random: Prng, how: Questioning, tally: Tally): Promise<readonly string[]> {
+  const { lab, endsAt } = run;
+  const instants = (length: number, from: number, micros: number): readonly number[] =>
+    Array.from({ length }, () => from + random.nextBelow(micros)).sort((a, b) => a - b);
+  const found: string[] = [];
+  for (const at of instants(how.present, 0, endsAt)) {
+    await lab.pass(at - lab.run.playhead);
+    found.push(...(await liesAt(lab.inquiry, run, random, how, tally)));
+    tally.present++;
+  }
+  await lab.pass(endsAt - lab.run.playhead);
+  for (const at of instants(how.past, random.nextBelow(endsAt - PAST_MICROS), PAST_MICROS)) {
+    const context = await lab.lookingBack(at);
+    if (context === undefined) continue;
+    found.push(...(await liesAt(context, run, random, how, tally)).map((lie) => `looking back: ${lie}`));
+    tally.past++;
+  }
+  return found;
+}
+
+/** What is said and is not so. @param q the present of the run, or an instant of its past that is looked at */
+async function liesAt(
+  context: ExplainContext,
+  { lab, witness, verdicts }: RandomRun,
+  random: Prng,
+  how: Questioning,
+  tally: Tally,
+): Promise<readonly string[]> {
+  const found: string[] = [];
+  const momentOf = (at: number, event = 0): Moment =>
+    new Moment(witness, at, witness.get(event), async (when, actor, question) =>
+      (when === context.now ? context.run : await lab.recall(when))?.ask(actor, question),
+    );
+  const isSo = (reason: WhyReason): boolean | Promise<boolean> => {
+    const { fact, event, of } = reason;
+    if (of === undefined) return holds(fact, momentOf(context.now, event));
+    // One of an earlier instant comes again and again, and may need that instant played again.
+    const claim = JSON.stringify(reason);
+    const verdict = verdicts.get(claim) ?? holds(fact, momentOf(of, event));
+    verdicts.set(claim, verdict);
+    return verdict;
+  };
+  const forgetful: ExplainContext = { ...context, earlier: () => Promise.resolve(undefined) };
+  const selections = [...(await selectionsAt(context, lab.items, witness, random, how.share))];
+  for (const selection of selections) {
+    const { question, reasons, chain } = await answers.why(random.nextFloat() < how.replayed ? context : forgetful, selection);
+    const asked = `asked at ${context.now} of ${JSON.stringify(selection ?? 'all')}: ${question.type}`;
+    count(tally.questions, question.type);
+    const isTrue =
+      question.type === 'forgotten'
+        ? isForgotten(selection, witness, lab.run.window.since)
+        : isTrueQuestion(question, momentOf(context.now));
+    if (!isTrue) found.push(`question ${JSON.stringify(question)} ${asked}`);
+    for (const reason of [...reasons, ...chain]) {
+      count(tally.claims, reason.fact.type);
+      if (!(await isSo(reason))) found.push(`${JSON.stringify(reason)}, ${asked}`);
+    }
+    // Now and then somebody chooses a reason, and so asks about its event.
+    const chosen = random.nextBelow(8) === 0 ? reasons[random.nextBelow(reasons.length + 1)] : undefined;
+    if (chosen?.at !== undefined)
+      selections.push(
+        chosen.fact.type === 'message' ? { type: 'message', id: chosen.event } : { type: 'event', id: chosen.event, at: chosen.at },
+      );
+    if (selection?.type === 'request') found.push(...lifeLies(context, selection.id, witness));
+  }
+  return [...found, ...pageLies(context.run as LiveRun, momentOf(context.now))]; // LiveRunFixture asks about one that is played
+}
+
+/** Stages of a request's life that did not begin with their event, or had not ended by now. */
+function lifeLies(context: ExplainContext, id: number, witness: Witness): readonly string[] {
+  const stages = answers.life(context, id)?.stages ?? [];
+  return stages
+    .filter(({ event, from, to = context.now, lost }) => {
+      const isLost = witness.effectsOf(event).some((told) => told.event.type === 'message-lost');
+      return witness.get(event)?.at !== from || to < from || to > context.now || (lost && !isLost);
+    })
+    .map((stage) => `life of ${id} at ${context.now}: ${JSON.stringify(stage)}`);
+}

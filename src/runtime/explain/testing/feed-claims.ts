@@ -1,0 +1,125 @@
+/**
+ * What the sentences about events say, held against the run. Facts that only copy their event are held against its
+ * type.
+ */
+
+import type { Moment } from '#runtime/explain/testing/moment.ts';
+import type { Told } from '#runtime/explain/testing/witness.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+
+type Kind = FeedEvent['type'];
+type Check<K extends Kind> = (fact: Extract<FeedEvent, { readonly type: K }>, told: Told, m: Moment, item: FeedItem) => boolean;
+
+/** One that says no more than that its event came. */
+const came =
+  (type: Told['event']['type']) =>
+  (_fact: FeedEvent, { event }: Told): boolean =>
+    event.type === type;
+
+/** Whether a member was so around an event. */
+const wasThen = (m: Moment, told: Told, holds: Parameters<Moment['wasSlot']>[1]): boolean =>
+  m.witness.stills(told.at).some((still) => {
+    const slot = still.slots.find(({ actor }) => actor === told.actor);
+    return slot !== undefined && holds(slot, still);
+  });
+
+const FEED: { readonly [K in Kind]: Check<K> } = {
+  'election-timeout': ({ ticks }, { event }) => event.type === 'election-started' && event.reason === 'timeout' && event.ticks === ticks,
+  'became-follower': ({ lead }, told, m) => {
+    if (told.event.type === 'leader-found') return m.idName(told.event.leader) === lead;
+    return told.event.type === 'became-follower' && (told.event.lead === 0n ? undefined : m.idName(told.event.lead)) === lead;
+  },
+  'became-pre-candidate': came('became-pre-candidate'),
+  'became-candidate': (_fact, { event }, _m, item) => event.type === 'became-candidate' && event.term === item.term,
+  'became-leader': ({ votes, voters }, told, m, item) =>
+    told.event.type === 'became-leader' &&
+    told.event.term === item.term &&
+    votes * 2 > voters &&
+    wasThen(m, told, ({ status }) => status?.voters.length === voters),
+  'stepped-down': ({ reason, byMember, newTerm }, told, m) => {
+    const { event } = told;
+    if (event.type !== 'became-follower' || !wasThen(m, told, ({ status }) => status?.role === 'leader')) return false;
+    if (reason !== 'higher-term') return event.reason === (reason === 'removed' ? 'left-voters' : 'quorum-not-active');
+    return event.term === newTerm && (event.lead === 0n ? undefined : m.idName(event.lead)) === byMember;
+  },
+  'vote-granted': ({ to, pre }, { event }, m) =>
+    event.type === 'vote-cast' && m.idName(event.peer) === to && pre === (event.message === 'MsgPreVote'),
+  'vote-refused': ({ to, reason, votedFor, leader }, told, m) => {
+    const { event } = told;
+    if ((event.type !== 'vote-rejected' && event.type !== 'vote-ignored-in-lease') || m.idName(event.peer) !== to) return false;
+    if (reason === 'already-voted') return wasThen(m, told, ({ status }) => status !== undefined && m.idName(status.vote) === votedFor);
+    return leader === undefined || wasThen(m, told, ({ status }) => status !== undefined && m.idName(status.lead) === leader);
+  },
+  appended: ({ index, count }, { event }) =>
+    event.type === 'entries-appended' && event.proposed && event.last === index && event.last - event.first + 1 === count,
+  replicated: ({ index, count, to }, { event }, m) =>
+    event.type === 'message-sent' &&
+    event.index + event.entries === index &&
+    event.entries === count &&
+    to.includes(m.idName(event.to) ?? ''),
+  acknowledged: ({ index, from }, { event }, m) => {
+    const sent = event.type === 'message-delivered' ? m.witness.get(event.sent) : undefined;
+    return sent?.event.type === 'message-sent' && sent.event.index === index && !sent.event.reject && m.name(sent.actor) === from;
+  },
+  'append-refused': ({ index, from, missing }, { event, at }, m) => {
+    if (event.type !== 'append-rejection-received' || event.index !== index || m.idName(event.peer) !== from) return false;
+    const refused = m.witness
+      .core('append-rejected')
+      .findLast((told) => told.at <= at && m.name(told.actor) === from && told.event.index === index);
+    return missing === undefined || missing === (refused?.event.ownTerm === 0);
+  },
+  truncated: ({ from, existingTerm, newTerm }, { event }) =>
+    event.type === 'conflict-found' && event.index === from && event.existingTerm === existingTerm && event.conflictingTerm === newTerm,
+  committed: ({ index, holders }, told, m) =>
+    told.event.type === 'commit-advanced' &&
+    told.event.index === index &&
+    wasThen(m, told, ({ status }) => holders.length * 2 > (status?.voters.length ?? 0)),
+  applied: ({ index }, { event }) => event.type === 'applied' && event.index === index,
+  saved: came('save-completed'),
+  forwarded: ({ to }, { event }, m) => event.type === 'request-proposed' && event.forwarded && m.idName(event.to) === to,
+  request: ({ client }, { event }, m) => event.type === 'request-received' && m.name(event.client) === client,
+  answered: ({ client, ok, error }, { event }, m) =>
+    event.type === 'request-answered' && m.name(event.client) === client && ok === (event.code === 0) && error === event.message,
+  'watch-created': came('watch-created'),
+  'watch-fired': came('watch-delivered'),
+  'watch-cancelled': ({ reason }, { event }) => event.type === 'watch-cancelled' && event.reason === reason,
+  'snapshot-sent': ({ to, index }, { event }, m) => event.type === 'snapshot-sent' && m.idName(event.peer) === to && event.index === index,
+  'snapshot-applied': came('snapshot-applied'),
+  'log-compacted': came('log-compacted'),
+  recovered: came('recovered'),
+  started: came('member-started'),
+  killed: ({ powerLoss }, { event }) => event.type === 'member-killed' && event.powerLoss === powerLoss,
+  frozen: came('member-frozen'),
+  thawed: came('member-thawed'),
+  wiped: came('member-wiped'),
+  crashed: came('member-crashed'),
+  stopped: came('member-stopped'),
+  'crash-armed': came('crash-point-armed'),
+  'crash-point': came('crash-point-reached'),
+  'disk-changed': came('disk-changed'),
+  'clock-changed': came('clock-changed'),
+  'timer-set': came('timer-set'),
+  'client-changed': came('client-changed'),
+  retried: came('call-retried'),
+  partitioned: ({ sides }, { event }) =>
+    event.type === 'network-partitioned' && sides.map((side) => side.join(',')).join(' / ') === event.sides,
+  healed: came('network-healed'),
+  'link-changed': came('link-changed'),
+  'message-lost': ({ from, to, reason }, { event }, m) =>
+    event.type === 'message-lost' &&
+    m.name(event.from) === from &&
+    m.name(event.to) === to &&
+    (event.reason === reason || reason === 'dropped'),
+  command: came('command'),
+  'ticks-lost': came('save-completed'),
+  // The page's own, and no event.
+  violated: () => true,
+};
+
+/** Whether an event happened as the feed tells it, by the moment. */
+export function holdsOfFeed(item: FeedItem, moment: Moment): boolean {
+  const told = moment.witness.get(item.id);
+  if (told === undefined) return item.fact.type === 'violated';
+  const check = FEED[item.fact.type] as Check<Kind>; // the one of its type
+  return told.at === item.at && told.at <= moment.at && check(item.fact, told, moment, item);
+}

@@ -1,0 +1,97 @@
+/** What the tape and the headline say at an instant, held against the run. */
+
+import { buildFrame } from '#runtime/frame/build.ts';
+import type { LiveRun } from '#runtime/run/live-run.ts';
+import type { Moment } from '#runtime/explain/testing/moment.ts';
+import { isCut, type SimMemberSnapshot, type Still } from '#runtime/explain/testing/witness.ts';
+import type { TimelineItem } from '#protocol/feed.ts';
+import type { Headline, Remedy } from '#protocol/frame.ts';
+
+const leads = ({ life, status }: SimMemberSnapshot, term: number): boolean =>
+  (life === 'up' || life === 'frozen') && status?.role === 'leader' && status.term === term;
+
+/** Of a band: who leads is leading, and who led was. */
+function isTrueBand({ term, leader, leaderTo }: Extract<TimelineItem, { readonly type: 'term' }>, m: Moment): boolean {
+  if (leader === undefined) return true;
+  // One may win and die at a crash point in one instant.
+  const won = m.core('became-leader').find(({ actor, event }) => actor === m.actor(leader) && event.term === term);
+  if (won !== undefined && won.at === leaderTo) return true;
+  const stills = leaderTo === undefined ? m.stills : m.witness.stills(leaderTo);
+  return stills.some((still) => still.slots.some((slot) => slot.name === leader && leads(slot, term)));
+}
+
+/** Whether some member could have a majority if `running` did run: itself, and whom it can hear and be heard by. */
+function canMeet(still: Still, running: readonly SimMemberSnapshot[]): boolean {
+  const opens = (a: SimMemberSnapshot, b: SimMemberSnapshot): boolean =>
+    a === b || (!isCut(still, a.actor, b.actor) && !isCut(still, b.actor, a.actor));
+  return running.some((slot) => {
+    const voters = slot.status?.voters ?? [];
+    const near = running.filter((other) => other.status !== undefined && voters.includes(other.status.id) && opens(slot, other));
+    return near.length * 2 > voters.length && near.includes(slot);
+  });
+}
+
+/** Whether there is a way to a majority that takes this step, and would not do without it. */
+function helps(remedy: Remedy, still: Still): boolean {
+  const healed: Still = { ...still, sides: [], cut: new Set() };
+  const up = still.slots.filter(({ life }) => life === 'up');
+  const groups = still.slots
+    .filter(({ life }) => life !== 'up')
+    .reduce((all, slot) => [...all, ...all.map((group) => [...group, slot])], [up]);
+  return groups.some((group) => {
+    if (remedy.type === 'heal') return canMeet(healed, group) && !canMeet(still, group);
+    const without = group.filter(({ name, life }) => name !== remedy.member || life !== 'frozen');
+    return canMeet(still, group) && !canMeet(still, without);
+  });
+}
+
+function isTrueHeadline(headline: Headline, m: Moment): boolean {
+  return m.was((still) => {
+    const up = still.slots.filter(({ life }) => life === 'up');
+    switch (headline.type) {
+      case 'booting':
+        return up.every(({ status }) => status?.role !== 'leader');
+      case 'leader': {
+        const { leader, term, commit, stale } = headline;
+        const isLeader = up.some((slot) => slot.name === leader && leads(slot, term) && slot.status?.commit === commit);
+        return (
+          isLeader && stale.every((name) => name !== leader && up.some((slot) => slot.name === name && slot.status?.role === 'leader'))
+        );
+      }
+      case 'no-leader': {
+        const { electing, quorumPossible, rescue, remedy } = headline;
+        const saved = still.slots.filter((slot) => up.includes(slot) || rescue.includes(slot.name));
+        const asks = electing.every((name) => up.some((slot) => slot.name === name && /candidate/.test(slot.status?.role ?? '')));
+        // Who has yet to read its configuration cannot be counted.
+        const isKnown = up.every(({ status }) => (status?.voters.length ?? 0) > 0);
+        const isTold = quorumPossible ? !isKnown || canMeet(still, up) : !canMeet(still, up);
+        return asks && isTold && (rescue.length === 0 || canMeet(still, saved)) && (remedy === undefined || helps(remedy, still));
+      }
+    }
+  });
+}
+
+export function headlineIn(run: LiveRun): Headline {
+  const facts = { generation: 1, storage: 'memory', secondTab: false, engine: '' } as const;
+  const time = {
+    now: run.playhead,
+    rate: 0,
+    until: 0,
+    playing: false,
+    pace: { type: 'adaptive' },
+    head: 0,
+    looking: false,
+    since: 0,
+  } as const;
+  return buildFrame(run.sim, facts, time, { messages: [], crowd: [] }, run.details, []).headline;
+}
+
+/** What the page says of itself at the present instant and is not so. */
+export function pageLies(run: LiveRun, m: Moment): readonly string[] {
+  const headline = headlineIn(run);
+  const bands = run.tape.items.filter((item) => item.type === 'term');
+  return [
+    ...bands.filter((band) => !isTrueBand(band, m)).map((band) => `tape at ${m.at}: ${JSON.stringify(band)}`),
+    ...(isTrueHeadline(headline, m) ? [] : [`headline at ${m.at}: ${JSON.stringify(headline)}`]),
+  ];
+}

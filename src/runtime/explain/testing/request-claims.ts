@@ -1,0 +1,179 @@
+/** What the reasons about requests, watches, keys and the network say, held against the run. */
+
+import type { KeysAnswer, LeasesAnswer } from '#etcd/server/contract/inspection.ts';
+import { fromUtf8, utf8 } from '#base/bytes.ts';
+import type { Claims } from '#runtime/explain/testing/claim.ts';
+import { isSilent } from '#runtime/explain/testing/election-claims.ts';
+import type { Moment } from '#runtime/explain/testing/moment.ts';
+import { simMemberOf, type Told } from '#runtime/explain/testing/witness.ts';
+
+const majority = (of: number): number => Math.floor(of / 2) + 1;
+const sorted = (names: readonly string[]): string => [...names].sort().join();
+
+const applied = (m: Moment, member: string, index: number, count: number): boolean =>
+  count < index && m.wasSlot(member, ({ status }) => (status?.applied ?? 0) === count);
+
+/** Whether its program was told to end in the same instant. */
+const wasSignalled = (m: Moment, { actor, at }: Told): boolean =>
+  m.trace('process-signalled').some((told) => told.actor === actor && told.at === at);
+
+export const REQUEST_CLAIMS: Claims<
+  | 'endpoint-silent'
+  | 'held-by-network'
+  | 'waits-for-leader'
+  | 'not-serving'
+  | 'forwarded-to'
+  | 'waits-for-read-index'
+  | 'waits-to-apply'
+  | 'answer-on-the-way'
+  | 'streams'
+  | 'error'
+  | 'deadline'
+  | 'watch-from'
+  | 'compacted'
+  | 'closed-by-client'
+  | 'server-refused'
+  | 'key-state'
+  | 'lease-state'
+  | 'lease-gone'
+> = {
+  'endpoint-silent': ({ member, reason }, m) => isSilent(m, member, '', reason),
+  'held-by-network': ({ client, member }, m) => m.isCut(client, member) || m.isCut(member, client),
+  'waits-for-leader': ({ member }, m) => m.wasSlot(member, ({ life, status }) => life === 'up' && status?.lead === 0n),
+  'not-serving': async ({ member, waitsFor, held }, m) => {
+    const raft = await m.raft(member);
+    return raft !== undefined && !raft.serving && raft.held === held && (raft.lead === 0n) === (waitsFor === 'leader');
+  },
+  'forwarded-to': ({ member, leader, arrived }, m) => {
+    const { told } = m;
+    if (told?.event.type !== 'request-proposed' || !told.event.forwarded || told.actor !== m.actor(member)) return false;
+    const sent = m.journeys(member, leader, ['MsgProp']).filter((journey) => journey.sent.at === told.at);
+    return sent.some(({ end }) => (end?.event.type === 'message-delivered') === arrived);
+  },
+  'waits-for-read-index': ({ member, leader }, m) =>
+    m.wasSlot(
+      member,
+      ({ life, status }) => life === 'up' && status !== undefined && (status.lead === 0n ? undefined : m.idName(status.lead)) === leader,
+    ),
+  'waits-to-apply': ({ member, index, applied: count }, m) => applied(m, member, index, count),
+  'answer-on-the-way': ({ member, client }, m) => {
+    const { told } = m;
+    if (told?.event.type !== 'request-answered' || told.actor !== m.actor(member) || told.event.client !== m.actor(client)) return false;
+    return m.witness.effectsOf(told.id).every(({ event, at }) => event.type !== 'call-delivered' || at >= m.at);
+  },
+  streams: (_, m) => {
+    const { told } = m;
+    if (told?.event.type !== 'call-opened' || !/Watch|KeepAlive|Snapshot|Observe/.test(told.event.method)) return false;
+    const { call } = told.event;
+    return ![...m.trace('call-cancelled'), ...m.trace('call-ended')].some(
+      ({ actor, event, at }) => actor === told.actor && event.call === call && at < m.at,
+    );
+  },
+  error: ({ text }, m) => {
+    const event = m.told?.event;
+    return (
+      (event !== undefined && 'message' in event && event.message === text) || (event?.type === 'call-failed' && event.reason === text)
+    );
+  },
+  deadline: ({ client }, m) => m.told?.event.type === 'call-cancelled' && m.told.actor === m.actor(client) && !wasSignalled(m, m.told),
+  'watch-from': ({ revision }, m) => m.told?.event.type === 'watch-created' && m.told.event.startRevision === revision,
+  compacted: ({ member, revision }, m) => m.wasSlot(member, ({ status }) => status?.compactRevision === revision),
+  'closed-by-client': ({ client }, m) =>
+    (m.told?.event.type === 'watch-cancelled' && m.told.event.client === m.actor(client)) ||
+    (m.told?.event.type === 'call-cancelled' && m.told.actor === m.actor(client)),
+  'server-refused': ({ text }, m) => m.told?.event.type === 'watch-cancelled' && m.told.event.reason === text,
+  'key-state': async ({ key, value, revision, version, member }, m) => {
+    const question = { type: 'keys', key: utf8(key), rangeEnd: new Uint8Array(0), revision: 0, limit: 1 } as const;
+    const [found] = ((await m.ask(member, question)) as unknown as KeysAnswer | undefined)?.keys ?? []; // the member's own type
+    if (found === undefined) return value === undefined;
+    return fromUtf8(found.value) === value && found.modRevision === revision && found.version === version;
+  },
+  'lease-state': async ({ lease, member, keys }, m) => {
+    const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesAnswer | undefined; // as above
+    const found = answer?.leases.find(({ id }) => id.toString(16) === lease);
+    return found !== undefined && sorted(found.keys.map((key) => fromUtf8(key))) === sorted(keys);
+  },
+  'lease-gone': async ({ lease, member }, m) => {
+    const answer = (await m.ask(member, { type: 'leases' })) as unknown as LeasesAnswer | undefined; // as above
+    return answer?.leases.every(({ id }) => id.toString(16) !== lease) === true;
+  },
+};
+
+export const NETWORK_CLAIMS: Claims<
+  | 'message'
+  | 'alive'
+  | 'split'
+  | 'minority-side'
+  | 'blocked'
+  | 'link-setting'
+  | 'by-chance'
+  | 'dropped-by-visitor'
+  | 'inbox-full'
+  | 'crash'
+  | 'restart-helps'
+> = {
+  message: ({ from, to, state, micros, loss }, m) => {
+    const { told } = m;
+    const isEnd = told !== undefined && /^(message-delivered|message-lost|call-delivered)$/.test(told.event.type);
+    const sent = isEnd ? m.witness.get(told.cause) : told;
+    if (sent === undefined || m.name(sent.actor) !== from) return false;
+    const ends = m.witness
+      .effectsOf(sent.id)
+      .filter(({ event, at }) => at <= m.at && /^(message-|call-)(delivered|lost)$/.test(event.type));
+    if (state === 'travels') return to !== '' && ends.every(({ at }) => at === m.at);
+    return ends.some(({ event, at }) => {
+      if (at - sent.at !== micros) return false;
+      if (event.type === 'message-lost')
+        return state === 'lost' && (event.to === 0 || m.name(event.to) === to) && (event.reason === loss || loss === 'dropped');
+      return state === 'arrived';
+    });
+  },
+  alive: ({ up, down, needed, of }, m) =>
+    needed === majority(of) &&
+    up.length + down.length === of &&
+    up.every((name) => m.wasSlot(name, ({ life }) => life === 'up')) &&
+    down.every((name) => m.was((still) => simMemberOf(still, name)?.life !== 'up')) &&
+    m.was((still) => still.slots.some(({ status }) => status?.voters.length === of)),
+  // No member can gather a majority of those that run.
+  split: ({ sides, needed }, m) =>
+    sides.every((side) => side.length < needed) &&
+    m.was((still) => {
+      const living = still.slots.filter(({ life, status }) => life === 'up' && status !== undefined);
+      return living.every((slot) => {
+        const voters = living.filter(({ status }) => status !== undefined && slot.status?.voters.includes(status.id));
+        return (
+          !sides.flat().includes(slot.name) ||
+          voters.filter(({ name }) => name === slot.name || m.inTouch(still, name, slot.name)).length < needed
+        );
+      });
+    }),
+  'minority-side': ({ member, side, needed, of }, m) =>
+    needed === majority(of) &&
+    side.length < needed &&
+    m.wasSlot(member, (slot, still) => {
+      const voters = still.slots.filter(
+        ({ status, life }) => life === 'up' && status !== undefined && slot.status?.voters.includes(status.id),
+      );
+      const own = still.sides.find((each) => each.includes(slot.actor)) ?? [];
+      return (
+        slot.status?.voters.length === of &&
+        sorted(voters.filter(({ actor }) => own.includes(actor)).map(({ name }) => name)) === sorted(side)
+      );
+    }),
+  blocked: ({ from, to }, m) => m.isCut(from, to),
+  'link-setting': ({ from, to, setting }, m) => {
+    const event = m.told?.event;
+    return event?.type === 'link-changed' && event.setting === setting && m.name(event.from) === from && m.name(event.to) === to;
+  },
+  'by-chance': ({ from, to }, m) => m.was(({ lossy }) => lossy.has(`${m.actor(from)}>${m.actor(to)}`)),
+  'dropped-by-visitor': (_fact, m) => m.told?.event.type === 'command',
+  'inbox-full': ({ member }, m) => m.wasSlot(member, ({ life }) => life === 'frozen'),
+  crash: ({ member, reason }, m) =>
+    m.wasSlot(member, ({ crash }) => crash === reason) || (m.told?.event.type === 'member-crashed' && m.told.event.reason === reason),
+  // It has its disk, which is sound, and is a member still.
+  'restart-helps': ({ member }, m) =>
+    m.wasSlot(
+      member,
+      ({ disk, begun, ended }) => begun.length > 0 && !disk.isCorrupt && !disk.full && !disk.failFsync && ended !== 'removed',
+    ),
+};

@@ -1,0 +1,185 @@
+/**
+ * A run as it was: every event of its trace, and how everything stood after every instant. Claims are held against it.
+ * It reads the trace and the world by itself, and uses nothing of what answers "why".
+ */
+
+import { eventActor, type NodeId } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import type { MemberStatus } from '#etcd/server/contract/step.ts';
+import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
+import type { RaftEvent, RaftEventType } from '#etcd/raft/event.ts';
+import type { MemberLife, SimMember } from '#sim/state/sim-member.ts';
+import { isClient } from '#sim/state/links.ts';
+import { actorName, type SimState } from '#sim/state/sim-state.ts';
+import { decodeTraceEvent, forEachRecord, type TraceEvent, type TraceKind } from '#etcd/trace/event.ts';
+
+/** An event of the world, a member, a client (`E` of the trace) or of a member's core (`E` of Raft). */
+export interface Told<E = TraceEvent | RaftEvent> {
+  readonly id: number;
+  readonly cause: number;
+  readonly at: number;
+  readonly actor: number;
+  readonly place: number;
+  readonly event: E;
+}
+export type TraceTold<K extends TraceKind> = Told<Extract<TraceEvent, { readonly type: K }>>;
+export type CoreTold<K extends RaftEventType> = Told<Extract<RaftEvent, { readonly type: K }>>;
+
+/** A member after an instant. */
+export type SimMemberSnapshot = Readonly<Pick<SimMember, 'actor' | 'name' | 'crash' | 'ended' | 'disk' | 'begun' | 'clock' | 'config'>> & {
+  readonly life: MemberLife;
+  readonly status: MemberStatus | undefined;
+};
+
+/** Everything after an instant. */
+export interface Still {
+  readonly at: number;
+  readonly slots: readonly SimMemberSnapshot[];
+  readonly sides: readonly (readonly number[])[];
+  /** Ways between actors that are cut by themselves, and that lose at random: `from>to`. */
+  readonly cut: ReadonlySet<string>;
+  readonly lossy: ReadonlySet<string>;
+}
+
+const NO_WAYS: ReadonlySet<string> = new Set();
+/** Messages by which a leader is heard. */
+const FROM_LEADER: ReadonlySet<string> = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
+
+/** Mutable: it is told of each instant. */
+export class Witness {
+  readonly #byId = new Map<number, Told>();
+  readonly #trace = new Map<string, Told[]>();
+  readonly #core = new Map<string, Told[]>();
+  readonly #effects = new Map<number, Told[]>();
+  readonly #sent = new Map<string, Told[]>();
+  readonly #ended = new Map<string, Told[]>();
+  readonly #heard = new Map<number, Told[]>();
+  readonly #stills: Still[] = [];
+  readonly #names = new Map<number, string>();
+  #places = 0;
+  #now = 0;
+
+  /** Takes a part of the trace, in order. */
+  take(block: Bytes): void {
+    forEachRecord(block, (record) => {
+      const event = decodeTraceEvent(record);
+      const actor = eventActor(event.id);
+      // Members have clocks of their own, which may be wrong; what they do comes after an event of the world.
+      if (!isMember(actor)) this.#now = event.at;
+      const base = { id: event.id, cause: event.cause, at: this.#now, actor, place: this.#places++ };
+      const raft = event.type === 'raft' ? decodeEvent(event.event) : undefined;
+      const told: Told = { ...base, event: raft ?? event };
+      this.#byId.set(told.id, told);
+      push(raft === undefined ? this.#trace : this.#core, told.event.type, told);
+      push(this.#effects, told.cause, told);
+      this.#noteMessage(told);
+    });
+  }
+
+  #noteMessage(told: Told): void {
+    const { actor, event } = told;
+    if (event.type === 'message-sent') push(this.#sent, `${actor}/${event.message}`, told);
+    if (event.type === 'message-delivered' || event.type === 'message-lost') push(this.#ended, `${event.from}>${event.to}`, told);
+    if (event.type !== 'message-delivered') return;
+    const sent = this.get(event.sent)?.event;
+    if (sent?.type === 'message-sent' && FROM_LEADER.has(sent.message)) push(this.#heard, event.to, told);
+  }
+
+  /** An instant was played. */
+  look(at: number, core: SimState): void {
+    const ways = (holds: (link: ReturnType<SimState['links']['all']>[number]) => boolean): ReadonlySet<string> => {
+      const found = core.links.all().filter(holds);
+      return found.length === 0 ? NO_WAYS : new Set(found.map(({ from, to }) => `${from}>${to}`));
+    };
+    const slots = core.slots.map(({ actor, name, crash, ended, disk, begun, clock, config, life, status }) => {
+      this.#names.set(actor, name);
+      return { actor, name, crash, ended, disk, begun: begun.length === 0 ? [] : [...begun], clock, config, life, status };
+    });
+    for (const actor of core.clients.keys()) if (!this.#names.has(actor)) this.#names.set(actor, actorName(core, actor));
+    this.#stills.push({ at, slots, sides: core.links.sides, cut: ways(({ cut }) => cut), lossy: ways(({ loss }) => loss > 0) });
+  }
+
+  get(id: number): Told | undefined {
+    return this.#byId.get(id);
+  }
+
+  effectsOf(id: number): readonly Told[] {
+    return this.#effects.get(id) ?? [];
+  }
+
+  nameOf(actor: number): string {
+    return this.#names.get(actor) ?? '';
+  }
+
+  /** -1 if nobody has that name. */
+  actorNamed(name: string): number {
+    return [...this.#names].find((each) => each[1] === name)?.[0] ?? -1;
+  }
+
+  /** All events of a type, in order. */
+  trace<K extends TraceKind>(type: K): readonly TraceTold<K>[] {
+    return (this.#trace.get(type) ?? []) as unknown as readonly TraceTold<K>[]; // sorted by type above
+  }
+
+  core<K extends RaftEventType>(type: K): readonly CoreTold<K>[] {
+    return (this.#core.get(type) ?? []) as unknown as readonly CoreTold<K>[]; // as above
+  }
+
+  /** The messages of one type that an actor sent, in order. */
+  sentBy(actor: number, message: string): readonly TraceTold<'message-sent'>[] {
+    return (this.#sent.get(`${actor}/${message}`) ?? []) as unknown as readonly TraceTold<'message-sent'>[]; // as above
+  }
+
+  /** Arrivals and losses on the way from one actor to another, in order. */
+  endedOn(from: number, to: number): readonly TraceTold<'message-delivered' | 'message-lost'>[] {
+    return (this.#ended.get(`${from}>${to}`) ?? []) as unknown as readonly TraceTold<'message-delivered' | 'message-lost'>[]; // as above
+  }
+
+  /** What a leader sent and an actor got, in order. */
+  heardBy(actor: number): readonly TraceTold<'message-delivered'>[] {
+    return (this.#heard.get(actor) ?? []) as unknown as readonly TraceTold<'message-delivered'>[]; // as above
+  }
+
+  /** How everything stood up to an instant: after it, and before it if something happened in it. */
+  stills(at: number): readonly Still[] {
+    const last = countUpTo(this.#stills, at) - 1;
+    const [before, after] = [this.#stills[last - 1], this.#stills[last]];
+    return after === undefined ? [] : before === undefined || after.at < at ? [after] : [after, before];
+  }
+
+  /** The end of the trace, which is known before the run is played for the questions. */
+  get until(): number {
+    return this.#now;
+  }
+}
+
+function push<K>(lists: Map<K, Told[]>, key: K, told: Told): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [told]);
+  else list.push(told);
+}
+
+/** How many of a list in the order of time came up to and with an instant. */
+export function countUpTo(list: readonly { readonly at: number }[], at: number): number {
+  let [low, high] = [0, list.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((list[middle]?.at ?? Infinity) <= at) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+export const upTo = <T extends { readonly at: number }>(list: readonly T[], at: number): readonly T[] => list.slice(0, countUpTo(list, at));
+
+/** Whether nothing gets from one actor to another. */
+export function isCut({ cut, sides }: Still, from: number, to: number): boolean {
+  if (cut.has(`${from}>${to}`)) return true;
+  const side = (actor: number): number => sides.findIndex((each) => each.includes(actor));
+  return side(from) !== side(to) && ![side(from), side(to)].includes(-1);
+}
+
+export const isMember = (actor: number): boolean => actor > 0 && !isClient(actor);
+export const simMemberOf = (still: Still, name: string): SimMemberSnapshot | undefined => still.slots.find((slot) => slot.name === name);
+export const nameOfId = (still: Still, id: NodeId | bigint): string | undefined =>
+  still.slots.find(({ status }) => status?.id === id)?.name;

@@ -1,0 +1,194 @@
+/** Looks on while the scenario of a lesson is played, and notes what comes out of each beat. */
+
+import type { SeenViolations } from '#analysis/checker/live/seen-violations.ts';
+import { simTime } from '#base/brand.ts';
+import type { ResponseRecorder } from '#runtime/lessons/response-recorder.ts';
+import type { QuestionStep, LessonStep, Lesson, LessonProblem } from '#runtime/lessons/lesson.ts';
+import type { Done, PlayedStep, PlayedLesson } from '#runtime/lessons/played-lesson.ts';
+import { Grader, type Choice } from '#runtime/lessons/verdict.ts';
+import { watchOf, type Watch } from '#runtime/lessons/watch.ts';
+import { playBefore, playNext, type Steps, type DriverResponse } from '#sim/hosts/driver-requests.ts';
+import type { StepBatch, Simulator } from '#sim/simulator/simulator.ts';
+
+/** What is looked at while a beat is played. */
+interface Watched {
+  readonly beat: LessonStep;
+  readonly from: number;
+  /** Commands of its cluster that came before it. */
+  readonly before: number;
+  readonly grader: Grader | undefined;
+  readonly goal: Watch | undefined;
+}
+
+export interface CourseSetting {
+  /** All that the lesson says must come out; not where a rule is broken on purpose. */
+  readonly isStrict: boolean;
+  readonly done: readonly Done[];
+  readonly heard: ResponseRecorder;
+}
+
+const problem = (line: number, message: string): LessonProblem => ({ type: 'error', line, message });
+const NO_CLUSTER = 'a lesson begins with its cluster: play new must stand before its first beat';
+
+/** Mutable; owned by who plays the lesson. */
+export class LessonRecorder {
+  readonly #lesson: Lesson;
+  readonly #lines: readonly string[];
+  readonly #violations: SeenViolations;
+  readonly #setting: CourseSetting;
+  readonly #beats: PlayedStep[] = [];
+  #problem: LessonProblem | undefined;
+  /** The present beat; undefined while what is played is not to be seen. */
+  #watched: Watched | undefined;
+  /** Moments of the lesson, by their line: looked at in every cluster, since a beat may mean one before it. */
+  #moments = new Map<number, Watch>();
+  #cluster = -1;
+  #line = 0;
+  /** Commands of this unseen part, the present one with them. */
+  #unseen = 0;
+
+  constructor(lesson: Lesson, violations: SeenViolations, setting: CourseSetting) {
+    this.#lesson = lesson;
+    this.#lines = lesson.script.split('\n');
+    this.#violations = violations;
+    this.#setting = setting;
+  }
+
+  get played(): PlayedLesson {
+    return { beats: this.#beats, problem: this.#problem };
+  }
+
+  fail(found: LessonProblem): void {
+    this.#problem ??= found;
+  }
+
+  /** Another cluster begins. */
+  begun(sim: Simulator): void {
+    if (this.#watched !== undefined || this.#unseen !== 1)
+      this.fail(problem(this.#line, 'another cluster begins unseen, between two beats: put a line --- right before play new'));
+    this.#violations.begun(sim);
+    this.#cluster++;
+    this.#moments = new Map();
+  }
+
+  /** A line is about to be played. */
+  *line(line: number, sim: Simulator | undefined): Steps<DriverResponse> {
+    this.#line = line;
+    if (this.#lesson.separators.includes(line) && sim !== undefined) {
+      yield* this.#close(sim);
+      this.#unseen = 0;
+    }
+    const index = this.#beats.length + (this.#watched === undefined ? 0 : 1);
+    const beat = this.#lesson.beats[index];
+    if (beat !== undefined && line === beat.line) {
+      if (sim === undefined) this.fail(problem(line, NO_CLUSTER));
+      else {
+        yield* this.#close(sim);
+        yield* this.#open(beat, sim);
+        const done = this.#setting.done.find((each) => each.beat === index);
+        if (done !== undefined && this.#problem === undefined) return yield* this.#redo(done, index, sim);
+      }
+    }
+    this.#setting.heard.line(this.#lines[line - 1] ?? '');
+    if (this.#watched === undefined && !/^\s*(#|$)/.test(this.#lines[line - 1] ?? '')) this.#unseen++;
+    return { type: 'line' };
+  }
+
+  /** Plays what a learner did, and goes on behind the beat. */
+  *#redo({ commands, at }: Done, index: number, sim: Simulator): Steps<DriverResponse> {
+    const known = sim.spec().commands;
+    if (JSON.stringify(known) !== JSON.stringify(commands.slice(0, known.length)))
+      this.fail(problem(this.#line, 'the cluster had left the way of the lesson before this beat'));
+    else {
+      for (const timed of commands.slice(known.length)) {
+        if (timed.at > sim.now) yield* this.#watching(playBefore(sim, simTime(timed.at)));
+        sim.submit(timed.command);
+      }
+      while ((sim.nextStepAt() ?? Infinity) <= at) yield* this.#watching(playNext(sim));
+      if (at > sim.now) sim.advanceTo(simTime(at));
+    }
+    const next = this.#lesson.beats[index + 1]?.line ?? this.#lines.length + 1;
+    return { type: 'line', next: this.#lesson.separators.find((line) => line > this.#line && line < next) ?? next };
+  }
+
+  /** Looks on while steps of its own are played. */
+  *#watching(steps: Steps<void>): Steps<void> {
+    for (let next = steps.next(); next.done !== true;) {
+      const demand = next.value;
+      if (demand.type === 'played') yield* this.instant(demand.instant, demand.sim);
+      next = steps.next(demand.type === 'played' ? { type: 'played' } : yield demand);
+    }
+  }
+
+  *#open(beat: LessonStep, sim: Simulator): Steps<void> {
+    let grader: Grader | undefined;
+    let goal: Watch | undefined;
+    if (beat.type === 'predict') {
+      const begun = Grader.begin(beat, sim, this.#violations.names);
+      if (!(begun instanceof Grader)) return this.fail(begun);
+      grader = begun;
+    }
+    if (beat.type === 'do') {
+      const watch = watchOf(beat.goal.text, sim, this.#violations.names);
+      if (typeof watch === 'string') return this.fail(problem(beat.goal.line, watch));
+      if (yield* watch.holds(sim)) return this.fail(problem(beat.goal.line, 'this goal is reached before anything was done'));
+      goal = watch;
+    }
+    this.#setting.heard.take();
+    this.#watched = { beat, from: sim.now, before: sim.commandCount, grader, goal };
+  }
+
+  /** An instant was played. */
+  *instant({ work }: StepBatch, sim: Simulator): Steps<void> {
+    const actors = work.map(({ actor }) => actor);
+    this.#violations.played(sim, actors);
+    for (const { moment } of this.#lesson.beats) {
+      if (moment === undefined) continue;
+      const known = this.#moments.get(moment.line) ?? watchOf(moment.text, sim, this.#violations.names);
+      if (typeof known === 'string') continue; // another cluster of the lesson has the member that it names
+      this.#moments.set(moment.line, known);
+      yield* known.played(sim, actors);
+    }
+    const { grader, goal } = this.#watched ?? {};
+    if (grader !== undefined) yield* grader.played(sim, actors);
+    if (goal !== undefined) yield* goal.played(sim, actors);
+  }
+
+  *#close(sim: Simulator): Steps<void> {
+    if (this.#watched === undefined) return;
+    const { beat, from, before, grader, goal } = this.#watched;
+    this.#watched = undefined;
+    const moment = beat.moment && this.#moments.get(beat.moment.line)?.timeFrom(from);
+    const choices = grader === undefined ? [] : yield* grader.judge(sim);
+    this.#beats.push({
+      cluster: this.#cluster,
+      from,
+      to: sim.now,
+      spec: sim.spec(),
+      before,
+      choices,
+      moment,
+      heard: this.#setting.heard.take(),
+    });
+    if (!this.#setting.isStrict) return;
+    if (beat.type === 'predict') this.#hold(beat, choices);
+    if (this.#setting.done.some((each) => each.beat === this.#beats.length - 1)) return;
+    if (goal?.hasHeld === false && beat.type === 'do')
+      this.fail(problem(beat.goal.line, 'this goal is not reached by the commands of its beat'));
+    if (beat.moment !== undefined && moment === undefined) this.fail(problem(beat.moment.line, 'this moment never comes'));
+  }
+
+  /** One answer must be true. */
+  #hold(beat: QuestionStep, choices: readonly Choice[]): void {
+    const right = choices.filter(({ isTrue }) => isTrue).map(({ name }) => name);
+    if (right.length === 1) return;
+    const found = right.length === 0 ? 'no answer comes out true' : `${right.length} answers come out true: ${right.join(', ')}`;
+    this.fail(problem(beat.line, `${found}. One must`));
+  }
+
+  /** The file has ended, or something in it failed. */
+  *end(sim: Simulator): Steps<void> {
+    if (this.#watched === undefined) this.fail(problem(this.#line, NO_CLUSTER));
+    yield* this.#close(sim);
+  }
+}

@@ -1,0 +1,20 @@
+/** A person decides for a member. What it takes is loaded with the first one. */
+
+import type { Session } from '#runtime/controller/session.ts';
+import type { TakeoverControls } from '#protocol/controller.ts';
+
+export function takeoverControls(session: Session): TakeoverControls {
+  return {
+    takeOver: async (member) => {
+      const { Takeover } = await import('#runtime/takeover/takeover.ts');
+      await session.withRun((run) => void Takeover.begin(session, run, member));
+    },
+    decide: (event, decision) => session.withRun(() => session.decider?.answer(event, decision)),
+    handBack: () =>
+      session.turn(() => {
+        const wasAsked = session.decider?.isAsked === true;
+        session.handBack();
+        if (wasAsked && session.run !== undefined && session.travel.looking === undefined) session.resume(session.run);
+      }),
+  };
+}

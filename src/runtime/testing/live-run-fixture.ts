@@ -1,0 +1,127 @@
+/** A run as the conductor holds it, in this thread and without wall time, for tests of what is answered about it. */
+
+import { CheckpointSpacing } from '#runtime/time-travel/checkpoint-spacing.ts';
+import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
+import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
+import type { Replay } from '#runtime/time-travel/replay/replica.ts';
+import { AskedInstant } from '#runtime/time-travel/replay/asked-instant.ts';
+import { SHELL } from '#runtime/terminal/shell.ts';
+import { LiveRun } from '#runtime/run/live-run.ts';
+import { WorkerMemberHost } from '#runtime/workers/members.ts';
+import { inquiryOf, type ExplainContext } from '#runtime/explain/context.ts';
+import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
+import { LOAD_PROGRAMS } from '#sim/traffic/programs.ts';
+import { defaultRunOptions, type RunOptions } from '#sim/run/options.ts';
+import { newRunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import type { SimMember } from '#sim/state/sim-member.ts';
+import type { FeedEvent, FeedItem } from '#protocol/feed.ts';
+
+/** Instants that one wait may take. */
+const STEPS_MAX = 200_000;
+
+const ENVIRONMENT = { now: () => 0, after: () => () => undefined, programs: LOAD_PROGRAMS, shell: () => SHELL, memberKind: ETCD_KIND };
+
+/** Mutable. */
+export class LiveRunFixture {
+  readonly run: LiveRun;
+  readonly items: FeedItem[] = [];
+  readonly past = CheckpointCache.begin(new ChunkPool());
+  /** Hears of each instant that was played. */
+  onStep: ((run: LiveRun) => void) | undefined;
+  readonly #spacing: CheckpointSpacing;
+  readonly #askedInstant = new AskedInstant();
+  readonly #shownInstant = new AskedInstant();
+
+  /** @param commands that the run has from its beginning, with their times */
+  constructor(seed: number, options: Partial<RunOptions> = {}, commands: readonly TimedCommand[] = []) {
+    const nothing = (): void => undefined;
+    this.run = new LiveRun({
+      spec: { ...newRunSpec(seed, { ...defaultRunOptions(), ...options }), commands },
+      programs: LOAD_PROGRAMS,
+      shell: () => SHELL,
+      host: new WorkerMemberHost(ENVIRONMENT),
+      store: undefined,
+      resumed: undefined,
+      onNewRun: nothing,
+      onRefused: (message) => {
+        throw new Error(message);
+      },
+      onAssertion: nothing,
+      onBranched: nothing,
+      head: () => -1,
+    });
+    this.#spacing = new CheckpointSpacing(ENVIRONMENT.now, this.run, this.past);
+  }
+
+  /** What is asked about the present. */
+  get inquiry(): ExplainContext {
+    return inquiryOf(this.run, this.run.window, (at) => this.recall(at));
+  }
+
+  /** What is asked while an earlier instant is looked at; what was looked at before is played on, if that is nearer. */
+  async lookingBack(at: number): Promise<ExplainContext | undefined> {
+    const shown = await this.#shownInstant.at(at, this.#replay);
+    return shown && inquiryOf(shown, this.run.window, (earlier) => this.recall(earlier));
+  }
+
+  /** The run as it stood at an earlier instant. */
+  recall(at: number): Promise<LiveRun | undefined> {
+    return this.#askedInstant.at(at, this.#replay);
+  }
+
+  get #replay(): Replay {
+    return { environment: ENVIRONMENT, spec: this.run.sim.spec(), past: this.past, known: undefined, isStale: () => false };
+  }
+
+  slot(name: string): SimMember {
+    const slot = this.run.sim.core.slots.find((each) => each.name === name);
+    if (slot === undefined) throw new Error(`no member ${name}`);
+    return slot;
+  }
+
+  /** Types a line; it is applied with the next instant. */
+  async type(line: string, terminal = 'main'): Promise<void> {
+    this.run.catchUp();
+    await this.run.terminals.execute(terminal, line);
+  }
+
+  async until(holds: () => boolean): Promise<void> {
+    for (let n = 0; !holds(); n++) {
+      if (n > STEPS_MAX || !(await this.run.runNextStep())) throw new Error(`it did not come to pass by ${this.run.played} µs`);
+      this.items.push(...this.run.feed.take());
+      this.onStep?.(this.run);
+      if (this.#spacing.isDue(this.run, this.past)) await this.#spacing.take(this.run, this.past);
+    }
+  }
+
+  /** @param micros virtual time */
+  async pass(micros: number): Promise<void> {
+    const end = this.run.playhead + micros;
+    await this.until(() => (this.run.sim.nextStepAt() ?? Infinity) > end);
+    this.run.playhead = end;
+    this.run.catchUp();
+  }
+
+  /** The running leader in the highest term that a majority follows. */
+  get leader(): string | undefined {
+    const slots = this.run.sim.core.slots.filter(({ life, status }) => life === 'up' && status?.role === 'leader');
+    return slots.sort((a, b) => (b.status?.term ?? 0) - (a.status?.term ?? 0))[0]?.name;
+  }
+
+  async untilLeader(): Promise<string> {
+    await this.until(() => this.leader !== undefined);
+    return this.leader ?? '';
+  }
+
+  /** The newest fact of a type. */
+  fact<T extends FeedEvent['type']>(
+    type: T,
+    holds: (fact: Extract<FeedEvent, { readonly type: T }>, item: FeedItem) => boolean = () => true,
+  ): FeedItem {
+    // The type was just looked at.
+    const isIt = (item: FeedItem): boolean => item.fact.type === type && holds(item.fact as Extract<FeedEvent, { readonly type: T }>, item); // see above
+    const found = this.items.findLast(isIt);
+    if (found === undefined) throw new Error(`nothing of type ${type} happened`);
+    return found;
+  }
+}

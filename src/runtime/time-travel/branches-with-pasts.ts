@@ -1,0 +1,59 @@
+/** The branches of the run that is played, with what this tab keeps of each: its checkpoints, and what it remembers. */
+
+import { BranchMemories, type Memory } from '#runtime/time-travel/branch-memories.ts';
+import { ChunkPool } from '#runtime/time-travel/chunk-pool.ts';
+import { CheckpointCache } from '#runtime/time-travel/checkpoint-cache.ts';
+import { BranchTree, type Branch } from '#runtime/run/branches.ts';
+import type { TimedCommand } from '#sim/run/spec.ts';
+
+/** Mutable; for one run. */
+export class BranchesWithPasts extends BranchTree {
+  readonly pool = new ChunkPool();
+  readonly #pasts = new Map<number, CheckpointCache>();
+  readonly #memories = new BranchMemories();
+
+  /** Checkpoints of the present branch. */
+  get past(): CheckpointCache {
+    return this.pastOf(this.current.id);
+  }
+
+  get pasts(): Iterable<CheckpointCache> {
+    return this.#pasts.values();
+  }
+
+  pastOf(id: number): CheckpointCache {
+    const known = this.#pasts.get(id) ?? CheckpointCache.begin(this.pool);
+    this.#pasts.set(id, known);
+    return known;
+  }
+
+  /** The current branch is left at `at` for a new one. @returns the branch that was left */
+  leave(before: readonly TimedCommand[], at: number, memory: Memory | undefined): Branch {
+    const { past } = this;
+    const { left, forgotten } = this.fork(before, at);
+    this.#pasts.set(this.current.id, past.fork(at));
+    if (memory !== undefined) this.#memories.keep(left.id, memory);
+    for (const id of forgotten) this.#forget(id);
+    return left;
+  }
+
+  /** Goes over to another branch. @returns what that one remembers */
+  goTo(id: number, memory: Memory): Memory | undefined {
+    const known = this.#memories.take(id);
+    this.#memories.keep(this.current.id, memory);
+    this.select(id);
+    return known;
+  }
+
+  override delete(id: number): boolean {
+    const gone = super.delete(id);
+    if (gone) this.#forget(id);
+    return gone;
+  }
+
+  #forget(id: number): void {
+    this.#pasts.get(id)?.clear();
+    this.#pasts.delete(id);
+    this.#memories.take(id);
+  }
+}

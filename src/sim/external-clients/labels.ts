@@ -1,0 +1,56 @@
+/**
+ * What the page calls an outside client and its requests. Other clients are described by their command line, which
+ * these do not have.
+ */
+
+import { messageFromJson } from '#etcd/api/json/decode.ts';
+import { gatewayMethod } from '#etcd/api/json/gateway.ts';
+import { KVService, methodByPath } from '#etcd/api/rpc.ts';
+import { WireError } from '#etcd/api/wire.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
+import { fromUtf8 } from '#base/bytes.ts';
+import { readExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
+import { EXTERNAL_PROGRAM } from '#sim/external-clients/program.ts';
+
+/** Longer input is not decoded a second time for a label. */
+const DATA_CHARS_MAX = 16 * 1024;
+const VERBS: ReadonlyMap<string, string> = new Map([
+  [KVService.Put.path, 'put'],
+  [KVService.Range.path, 'get'],
+  [KVService.DeleteRange.path, 'del'],
+]);
+
+/** `:51234 grpc-go/1.26.0`: remote port and user agent. Undefined for other programs. */
+export function externalActivity([program, , agent = '', address = '']: readonly string[]): string | undefined {
+  return program === EXTERNAL_PROGRAM ? `${address.slice(address.lastIndexOf(':'))} ${agent}`.trim() : undefined;
+}
+
+/** `put foo bar`, as etcdctl would be called, for a command with which an outside client opens exactly one call. */
+export function externalRequestLabel(command: SimCommand): string | undefined {
+  if (command.type !== 'stdin' || !command.data.startsWith('{"') || command.data.length > DATA_CHARS_MAX) return undefined;
+  const inputs = command.data.trimEnd().split('\n').map(readExternalInput);
+  const [request, another] = inputs.filter((input) => input?.do === 'call' || input?.do === 'http');
+  return request === undefined || another !== undefined ? undefined : labelOf(request);
+}
+
+function labelOf(request: Extract<ExternalInput, { do: 'call' | 'http' }>): string | undefined {
+  const fallback = request.do === 'http' ? `${request.method} ${request.target}` : request.method.split('/').at(-1);
+  const method = request.do === 'http' ? gatewayMethod(request.target) : methodByPath(request.method);
+  const verb = VERBS.get(method?.path ?? '');
+  if (method === undefined || verb === undefined) return fallback;
+  if (request.do === 'http') {
+    const read = messageFromJson(method.requestType, fromUtf8(request.body));
+    return read.type === 'ok' ? withKeyAndValue(verb, read.message) : fallback;
+  }
+  try {
+    return withKeyAndValue(verb, method.request.decode(request.body));
+  } catch (error) {
+    if (error instanceof WireError) return fallback;
+    throw error;
+  }
+}
+
+function withKeyAndValue(verb: string, message: unknown): string {
+  const { key, value } = message as { readonly key?: Uint8Array; readonly value?: Uint8Array }; // a request of `VERBS`
+  return [verb, ...[key, value].flatMap((bytes) => (bytes === undefined || bytes.length === 0 ? [] : fromUtf8(bytes)))].join(' ');
+}

@@ -1,0 +1,55 @@
+/** Where the members of a world listen for clients of this machine. */
+
+import { hostPortOf } from '#base/text/host-ports.ts';
+import { endpointOf } from '#base/text/member-urls.ts';
+import { routeTo } from '#sim/state/sim-state.ts';
+import type { Simulator } from '#sim/simulator/simulator.ts';
+
+export interface MemberPlace {
+  readonly port: number;
+  readonly isFrozen: boolean;
+}
+
+/** A client URL inside the simulation, and the host port that leads to it. */
+export interface MemberAddress {
+  readonly url: string;
+  readonly port: number;
+}
+
+const LOCAL_URL = /^http:\/\/(?:127\.0\.0\.1|localhost):(\d{1,5})\/?$/;
+
+/**
+ * Maps the client URLs of all members, including stopped ones, to host ports. A URL that several members have used
+ * belongs to the one that started last.
+ * @param first the host port of the first member
+ */
+export function addressesOf({ core }: Simulator, first: number): readonly MemberAddress[] {
+  return core.slots.flatMap(({ actor, config }) =>
+    [...new Set([...config.clientUrls, ...config.listenClientUrls])]
+      .filter((url) => url.startsWith('http') && routeTo(core, endpointOf(url)) === actor)
+      .map((url) => ({ url, port: hostPortOf(actor, first) })),
+  );
+}
+
+/**
+ * Returns the host ports of the members that have a process and accept plain HTTP.
+ * @param first the host port of the first member; without it, the ports are the ones that the members advertise
+ */
+export function placesOf(sim: Simulator, first?: number): readonly MemberPlace[] {
+  if (first === undefined) return advertisedPlaces(sim);
+  return sim.core.slots
+    .filter(({ life, config }) => (life === 'up' || life === 'frozen') && config.listenClientUrls.some((url) => url.startsWith('http://')))
+    .map(({ actor, life }) => ({ port: hostPortOf(actor, first), isFrozen: life === 'frozen' }));
+}
+
+function advertisedPlaces(sim: Simulator): readonly MemberPlace[] {
+  const places = new Map<number, MemberPlace>();
+  for (const { life, config } of sim.core.slots) {
+    if (life !== 'up' && life !== 'frozen') continue;
+    for (const url of config.clientUrls) {
+      const port = Number(LOCAL_URL.exec(url)?.[1] ?? 0);
+      if (port > 0) places.set(port, { port, isFrozen: life === 'frozen' });
+    }
+  }
+  return [...places.values()];
+}

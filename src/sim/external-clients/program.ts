@@ -1,0 +1,64 @@
+/**
+ * `outside-client ENDPOINT AGENT ADDRESS`: stands in the world for one connection of a program that runs outside of it.
+ * Its input says what that program does (`input.ts`); whoever carries the connection hears the answers from the world
+ * itself (`clients.ts`).
+ */
+
+import type { Program, ProgramEffect, ProgramStep } from '#terminal/program.ts';
+import { fromUtf8, utf8 } from '#base/bytes.ts';
+import { readExternalInput, type ExternalInput } from '#sim/external-clients/input.ts';
+
+export const EXTERNAL_PROGRAM = 'outside-client';
+
+/** `begun`: a line whose end has not come. */
+interface State {
+  readonly endpoint: string;
+  readonly begun: string;
+}
+
+function effectsOf(endpoint: string, input: ExternalInput): readonly ProgramEffect[] {
+  const { call } = input;
+  switch (input.do) {
+    case 'call': {
+      const { method, body, token = '', requireLeader, open } = input;
+      const asks = requireLeader === true ? { requireLeader } : {};
+      const opened: ProgramEffect = { type: 'open', call, endpoint, method, body, token, paced: true, ...asks };
+      return open === true ? [opened] : [opened, { type: 'half-close', call }];
+    }
+    case 'http': {
+      const { method, target, headers, body } = input;
+      return [{ type: 'open-http', call, endpoint, method, target, headers, body, paced: true }];
+    }
+    case 'message':
+      return [{ type: 'send', call, body: input.body }];
+    case 'half-close':
+    case 'cancel':
+      return [{ type: input.do, call }];
+    case 'take':
+      return [{ type: 'take', call, bytes: input.bytes }];
+  }
+}
+
+const exit = (state: State, code: number): ProgramStep => ({ state: { ...state }, effects: [{ type: 'exit', code }] });
+
+export const externalProgram: Program = {
+  start: ({ argv }) => ({ state: { endpoint: argv[1] ?? '', begun: '' }, effects: [] }),
+  step: (plain, event) => {
+    const state = plain as unknown as State; // what start and step gave
+    if (event.type === 'stdin-end') return exit(state, 0);
+    if (event.type === 'signal') return exit(state, 130);
+    if (event.type !== 'stdin') return { state: plain, effects: [] };
+    const data = fromUtf8(event.data);
+    // A long line comes in many pieces, and is looked through once.
+    if (!data.includes('\n')) return { state: { endpoint: state.endpoint, begun: state.begun + data }, effects: [] };
+    const lines = `${state.begun}${data}`.split('\n');
+    const begun = lines.pop() ?? '';
+    const effects = lines.flatMap((line): readonly ProgramEffect[] => {
+      const input = readExternalInput(line);
+      return input === undefined
+        ? [{ type: 'stderr', data: utf8(`${EXTERNAL_PROGRAM}: not understood: ${line.slice(0, 200)}\n`) }]
+        : effectsOf(state.endpoint, input);
+    });
+    return { state: { endpoint: state.endpoint, begun }, effects };
+  },
+};

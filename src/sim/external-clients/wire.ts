@@ -1,0 +1,99 @@
+/**
+ * What a server with real ports and the tab that has the world tell each other, as text. Each message is a list, in
+ * order.
+ */
+
+import * as v from 'valibot';
+
+import type { CallEvent } from '#terminal/program.ts';
+import { base64, fromBase64 } from '#base/text/base64.ts';
+import type { Bytes } from '#base/bytes.ts';
+import type { ExternalConnection } from '#sim/external-clients/clients.ts';
+import type { MemberAddress, MemberPlace } from '#sim/external-clients/places.ts';
+
+/** From the server. `connection` is its number of a connection; `line` is one of `input.ts`. */
+export type ToTab =
+  | ({ readonly do: 'connect'; readonly connection: number } & ExternalConnection)
+  | { readonly do: 'say'; readonly connection: number; readonly line: string }
+  | { readonly do: 'close'; readonly connection: number };
+
+/** From the tab. */
+export type FromTab =
+  | { readonly tell: 'call'; readonly connection: number; readonly call: number; readonly event: CallEvent }
+  | { readonly tell: 'ended'; readonly connection: number; readonly refusal?: string | undefined }
+  /** When something of it has changed. `silent`: connections to which nothing comes back now. */
+  | {
+      readonly tell: 'members';
+      readonly places: readonly MemberPlace[];
+      /** Missing if the page is a cached one from an earlier release, whose members use the host's ports. */
+      readonly addresses?: readonly MemberAddress[];
+      readonly silent: readonly number[];
+      readonly requestBytesMax: number;
+    };
+
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const port = v.pipe(count, v.minValue(1), v.maxValue(65_535));
+const name = v.pipe(v.string(), v.maxLength(1000));
+
+const toTab = v.array(
+  v.variant('do', [
+    v.object({ do: v.literal('connect'), connection: count, endpoint: name, agent: v.string(), address: name }),
+    v.object({ do: v.literal('say'), connection: count, line: v.string() }),
+    v.object({ do: v.literal('close'), connection: count }),
+  ]),
+) satisfies v.GenericSchema<unknown, readonly ToTab[]>;
+
+const body = v.pipe(
+  v.string(),
+  v.transform((text): Bytes => {
+    const read = fromBase64(text);
+    return read.type === 'ok' ? read.bytes : new Uint8Array(0);
+  }),
+);
+const event = v.variant('type', [
+  v.object({ type: v.literal('message'), body }),
+  v.object({ type: v.literal('end'), code: count, message: v.string() }),
+  v.object({ type: v.picklist(['refused', 'broken']) }),
+  v.object({ type: v.literal('http-head'), status: count, headers: v.array(v.tuple([v.string(), v.string()])) }),
+  v.object({ type: v.literal('http-body'), body, last: v.boolean() }),
+]) satisfies v.GenericSchema<unknown, CallEvent>;
+
+const fromTab = v.array(
+  v.variant('tell', [
+    v.object({ tell: v.literal('call'), connection: count, call: count, event }),
+    v.object({ tell: v.literal('ended'), connection: count, refusal: v.optional(v.string()) }),
+    v.object({
+      tell: v.literal('members'),
+      places: v.array(v.object({ port, isFrozen: v.boolean() })),
+      addresses: v.exactOptional(v.array(v.object({ url: v.string(), port }))),
+      silent: v.array(count),
+      requestBytesMax: count,
+    }),
+  ]),
+) satisfies v.GenericSchema<unknown, readonly FromTab[]>;
+
+export const textToTab = (messages: readonly ToTab[]): string => JSON.stringify(messages);
+
+export const textFromTab = (messages: readonly FromTab[]): string =>
+  JSON.stringify(messages, (key, value: unknown) => (key === 'body' && value instanceof Uint8Array ? base64(value) : value));
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}
+
+/** @returns undefined for what is no such message */
+export function readToTab(text: string): readonly ToTab[] | undefined {
+  const read = v.safeParse(toTab, parsed(text));
+  return read.success ? read.output : undefined;
+}
+
+/** @returns undefined for what is no such message */
+export function readFromTab(text: string): readonly FromTab[] | undefined {
+  const read = v.safeParse(fromTab, parsed(text));
+  return read.success ? read.output : undefined;
+}

@@ -1,0 +1,411 @@
+/**
+ * The world: a deterministic discrete-event scheduler over members, clients and the network between them.
+ *
+ * It never calls a member. Whoever drives it asks {@link Simulator.nextStepAt}, takes the work of that instant with
+ * {@link Simulator.collect}, has a host do it (all members in parallel, if it likes) and returns the results with
+ * {@link Simulator.complete}. Results are applied in the order of the members' numbers, whatever order they came in, so the
+ * trace does not depend on the host.
+ *
+ * Within an instant: commands first, in the order they were given; then what arrives, by sequence; then members whose
+ * timer is due. The trace holds the world's events, the clients', each member's in order, then what the world decided
+ * about what they sent.
+ */
+
+import type { ProgramRegistry } from '#terminal/program.ts';
+import type { SimCommand } from '#terminal/sim-command.ts';
+import type { StepOutput } from '#etcd/server/contract/step.ts';
+import { assert } from '#base/assert.ts';
+import { NO_EVENT, NO_NODE, simTime, type SimTime } from '#base/brand.ts';
+import type { Bytes } from '#base/bytes.ts';
+import { encodePlain, type Serializable } from '#base/serializable.ts';
+import { applyCommand, checkCommand } from '#sim/simulator/apply-command.ts';
+import { deliver } from '#sim/clients/delivery.ts';
+import { haltMember, startMember } from '#sim/faults/processes.ts';
+import { canonicalCommand } from '#sim/run/command-schema.ts';
+import { toGrid } from '#sim/state/links.ts';
+import { memberTime, noteBegun, noteDatabase, reseedSimMember, worldTime, type SimMember } from '#sim/state/sim-member.ts';
+import type { MemberResult, MemberWork } from '#sim/state/member-host.ts';
+import type { RunOptions } from '#sim/run/options.ts';
+import { COMMANDS_MAX, type RunSpec, type TimedCommand } from '#sim/run/spec.ts';
+import { loadSim, saveSim } from '#sim/simulator/save.ts';
+import type { TraceSink } from '#sim/state/trace-log.ts';
+import { scheduleSave } from '#sim/faults/disks.ts';
+import { sendPeerMessage, sendReply } from '#sim/network/sending.ts';
+import { createCore, flushEvents, nowOf, type SimState, type SimListener } from '#sim/state/sim-state.ts';
+
+/** The work of one moment of virtual time. */
+export interface StepBatch {
+  readonly at: SimTime;
+  /** By rising member number; members without work are not in it. */
+  readonly work: readonly MemberWork[];
+}
+
+/** A command that was accepted, with the virtual time (µs) at which it is applied, or why it cannot be done. */
+export type SubmitResult = { readonly type: 'ok'; readonly at: SimTime } | { readonly type: 'error'; readonly message: string };
+
+export interface SimSetup {
+  readonly spec: RunSpec;
+  readonly programs: ProgramRegistry;
+  readonly sink?: TraceSink;
+  readonly listener?: SimListener;
+  readonly endless?: Endless;
+}
+
+/**
+ * Lets a run outgrow its recording. Beyond {@link COMMANDS_MAX} commands or `recordedBytesMax` bytes of them, applied
+ * commands are discarded and the run cannot be replayed ({@link Simulator.isRecorded}).
+ */
+export interface Endless {
+  readonly recordedBytesMax: number;
+}
+
+function canonicalTimed({ at, command }: TimedCommand): TimedCommand {
+  const canonical = canonicalCommand(command);
+  assert(canonical.type === 'ok', () => `the command at ${at} µs is sound`);
+  return canonical.type === 'ok' ? { at, command: canonical.command } : { at, command };
+}
+
+function inOrderOf(work: readonly MemberWork[], results: readonly MemberResult[]): readonly MemberResult[] {
+  if (results.every(({ actor }, i) => actor === work[i]?.actor)) return results;
+  const sorted = results.toSorted((a, b) => a.actor - b.actor);
+  for (const [i, { actor }] of sorted.entries()) {
+    const expected = work[i]?.actor;
+    assert(actor === expected, () => `result of member ${actor}, expected member ${expected ?? 0}`);
+  }
+  return sorted;
+}
+
+/** Mutable; owned by its driver. See the head of this file. */
+export class Simulator {
+  readonly #spec: RunSpec;
+  readonly #core: SimState;
+  /** All commands of the run so far and, in a replay, to come. */
+  readonly #commands: TimedCommand[];
+  /** How many of them have been applied. */
+  #applied = 0;
+  /** See {@link Simulator.foresee}. */
+  #foreseen: readonly TimedCommand[] = [];
+  /** The last instant that was played, -1 before the first. */
+  #playedAt = -1;
+  #awaiting: readonly MemberWork[] | undefined;
+  readonly #endless: Endless | undefined;
+  #appliedBytes = 0;
+  /** The number of discarded `start` commands, by program. */
+  readonly #discardedStarts = new Map<string, number>();
+  #recorded = true;
+
+  private constructor(setup: SimSetup, core: SimState) {
+    this.#spec = setup.spec;
+    this.#endless = setup.endless;
+    this.#core = core;
+    this.#commands = [...setup.spec.commands];
+    core.trace.sink = setup.sink;
+    core.listener = setup.listener ?? {};
+  }
+
+  /**
+   * A fresh run: its first instant, at time 0, starts all members. Commands of the spec are played at their times, in
+   * their canonical form.
+   */
+  static begin(given: SimSetup): Simulator {
+    const setup = { ...given, spec: { ...given.spec, commands: given.spec.commands.map(canonicalTimed) } };
+    const { engine, seed, options } = setup.spec;
+    const core = createCore(seed, options, setup.programs);
+    const sim = new Simulator(setup, core);
+    const plain = options as unknown as Serializable; // RunOptions is plain data without an index signature
+    const started = core.events.emit('run-started', simTime(0), NO_EVENT, { engine, seed, options: encodePlain(plain) });
+    for (const slot of core.slots) startMember(core, slot, started);
+    return sim;
+  }
+
+  /**
+   * Continues where {@link Simulator.save} was called; members are restored by the host from the same checkpoint.
+   * @throws DecodeError if the bytes are no such state
+   */
+  static restore(setup: SimSetup, bytes: Bytes): Simulator {
+    const core = createCore(setup.spec.seed, setup.spec.options, setup.programs);
+    const sim = new Simulator(setup, core);
+    const { applied, playedAt } = loadSim(core, bytes);
+    sim.#applied = applied;
+    sim.#playedAt = playedAt;
+    return sim;
+  }
+
+  /** The world's own state, between two instants. The members' states come from the host. */
+  save(): Bytes {
+    assert(this.#awaiting === undefined, 'a world is saved between instants');
+    return saveSim(this.#core, { applied: this.#applied, playedAt: this.#playedAt });
+  }
+
+  get now(): SimTime {
+    return nowOf(this.#core);
+  }
+
+  /** The last instant that was played, -1 before the first. */
+  get played(): number {
+    return this.#playedAt;
+  }
+
+  get options(): RunOptions {
+    return this.#spec.options;
+  }
+
+  get seed(): number {
+    return this.#spec.seed;
+  }
+
+  /** The run as it was so far (in a replay: with what is still to come). */
+  spec(): RunSpec {
+    return { ...this.#spec, commands: [...this.#commands] };
+  }
+
+  /** Lets somebody hear from now on too: a world may be played long before clients from outside come to it. */
+  hear(other: Pick<Required<SimListener>, 'call' | 'exited'>): void {
+    const { listener } = this.#core;
+    this.#core.listener = {
+      ...listener,
+      call: (...told) => {
+        listener.call?.(...told);
+        other.call(...told);
+      },
+      exited: (...told) => {
+        listener.exited?.(...told);
+        other.exited(...told);
+      },
+    };
+  }
+
+  /** Whether {@link Simulator.spec} has all commands of the run. */
+  get isRecorded(): boolean {
+    return this.#recorded;
+  }
+
+  /** How many commands {@link Simulator.spec} has. */
+  get commandCount(): number {
+    return this.#commands.length;
+  }
+
+  /** Returns how many starts of a program are missing from {@link Simulator.spec}. */
+  discardedStarts(program: string): number {
+    return this.#discardedStarts.get(program) ?? 0;
+  }
+
+  /** Hex SHA-256 of the trace so far, and its length in bytes. */
+  traceHash(): { readonly hash: string; readonly bytes: number } {
+    return { hash: this.#core.trace.digest(), bytes: this.#core.trace.bytes };
+  }
+
+  /**
+   * How long the trace is so far, in bytes: playing a stretch of the run takes time in proportion to its part of the
+   * trace.
+   */
+  get traceBytes(): number {
+    return this.#core.trace.bytes;
+  }
+
+  /** Read-only use: what the world is made of, for views and predicates. */
+  get core(): Readonly<SimState> {
+    return this.#core;
+  }
+
+  /**
+   * Gives the world a command: it is applied in the next instant, which comes at once (now, or 1 µs later if the
+   * present instant has been played). Commands of the spec that were still to come are dropped: acting in the past
+   * begins another branch, and the listener is told. It is recorded and applied in its canonical form; one outside the
+   * limits of the schema is refused.
+   */
+  submit(given: SimCommand): SubmitResult {
+    assert(this.#awaiting === undefined, 'commands come between instants');
+    const canonical = canonicalCommand(given);
+    if (canonical.type === 'error') return canonical;
+    const { command } = canonical;
+    const time = this.#commandTime();
+    let kept = this.#applied;
+    while ((this.#commands[kept]?.at ?? Infinity) <= time) kept++;
+    if (kept >= COMMANDS_MAX && this.#endless !== undefined) {
+      kept -= this.#applied;
+      this.#discardApplied();
+    }
+    if (kept >= COMMANDS_MAX) return { type: 'error', message: `a run has at most ${COMMANDS_MAX} commands` };
+    if (this.#applied === kept) {
+      // Only then the world is as the command will find it; one that follows an unplayed one is checked when it is
+      // applied.
+      const refusal = checkCommand(this.#core, command);
+      if (refusal !== undefined) return { type: 'error', message: refusal };
+    }
+    if (kept < this.#commands.length) {
+      this.#core.listener.branched?.([...this.#commands], kept);
+      this.#commands.length = kept;
+    }
+    this.#foreseen = [];
+    const at = this.#commandTime();
+    this.#commands.push({ at, command });
+    this.#core.listener.submitted?.(command);
+    return { type: 'ok', at: simTime(at) };
+  }
+
+  /**
+   * Commands that will be given at their times if nobody acts before: the first one that is submitted takes the place
+   * of all that are left. They are no part of the run until their time has come.
+   */
+  foresee(commands: readonly TimedCommand[]): void {
+    assert(this.#applied === this.#commands.length, 'what is foreseen comes after all that was done');
+    this.#foreseen = commands.map(canonicalTimed);
+  }
+
+  /**
+   * Lets the run take another course from here on: what chance decides is drawn from another seed, and of the commands
+   * that are still to come those are played that `stays` lets pass. What the running members draw is their host's to
+   * change.
+   */
+  divert(seed: number, stays: (command: TimedCommand) => boolean): void {
+    assert(this.#awaiting === undefined, 'a run takes another course between instants');
+    this.#commands.push(...this.#commands.splice(this.#applied).filter(stays));
+    this.#core.links.reseed(seed);
+    for (const slot of this.#core.slots) reseedSimMember(slot, seed);
+  }
+
+  #commandTime(): number {
+    return this.#core.now > this.#playedAt ? this.#core.now : this.#playedAt + 1;
+  }
+
+  /** Time (µs) of the next instant; undefined if nothing will ever happen again. */
+  nextStepAt(): SimTime | undefined {
+    const core = this.#core;
+    let next = Math.min(this.#commands[this.#applied]?.at ?? Infinity, this.#foreseen[0]?.at ?? Infinity);
+    next = Math.min(next, core.agenda.nextAt ?? Infinity);
+    for (const slot of core.slots) {
+      if (slot.ops.length > 0) return nowOf(core);
+      if (slot.life === 'up' && slot.wakeAt !== undefined && slot.wakeAt < next) next = slot.wakeAt;
+    }
+    return next === Infinity ? undefined : simTime(Math.max(next, core.now));
+  }
+
+  /** Lets virtual time pass up to `at`, without playing anything: no instant may lie before it. */
+  advanceTo(at: SimTime): void {
+    const next = this.nextStepAt();
+    assert(
+      at >= this.#core.now && (next === undefined || at <= next),
+      () => `time goes from ${this.#core.now} to ${at}, the next instant is at ${next ?? 'never'}`,
+    );
+    this.#core.now = at;
+  }
+
+  /**
+   * Plays the world's part of the next instant and says what the members have to do. {@link Simulator.complete} must
+   * follow.
+   */
+  collect(): StepBatch {
+    assert(this.#awaiting === undefined, 'an instant is completed before the next is collected');
+    const core = this.#core;
+    const at = this.nextStepAt();
+    assert(at !== undefined, 'there is a next instant');
+    core.now = at ?? core.now;
+    if (this.#foreseen.length > 0) {
+      const due = this.#foreseen.filter((command) => command.at <= core.now);
+      this.#commands.push(...due);
+      this.#foreseen = this.#foreseen.slice(due.length);
+    }
+    this.#applyCommands();
+    for (let item = core.agenda.take(core.now); item !== undefined; item = core.agenda.take(core.now)) deliver(core, item);
+    const work: MemberWork[] = [];
+    for (const slot of core.slots) {
+      const ops = this.#workOf(slot);
+      if (ops !== undefined) work.push({ actor: slot.actor, ops });
+    }
+    flushEvents(core);
+    this.#playedAt = core.now;
+    this.#awaiting = work;
+    return { at: nowOf(core), work };
+  }
+
+  #applyCommands(): void {
+    const core = this.#core;
+    for (let next = this.#commands[this.#applied]; next !== undefined && next.at <= core.now; next = this.#commands[this.#applied]) {
+      this.#applied++;
+      const { command } = next;
+      const bytes = encodePlain(command as unknown as Serializable); // SimCommand is plain data without an index signature
+      this.#appliedBytes += bytes.length;
+      const event = core.events.emit('command', nowOf(core), NO_EVENT, { command: bytes });
+      const refusal = checkCommand(core, command);
+      if (refusal === undefined) applyCommand(core, command, event);
+      else core.listener.refused?.(nowOf(core), refusal);
+    }
+    if (this.#applied > 0 && (!this.#recorded || this.#appliedBytes > (this.#endless?.recordedBytesMax ?? Infinity)))
+      this.#discardApplied();
+  }
+
+  #discardApplied(): void {
+    for (const { command } of this.#commands.splice(0, this.#applied)) {
+      const program = command.type === 'start' ? command.argv[0] : undefined;
+      if (program !== undefined) this.#discardedStarts.set(program, this.discardedStarts(program) + 1);
+    }
+    this.#applied = 0;
+    this.#recorded = false;
+  }
+
+  #workOf(slot: SimMember): MemberWork['ops'] | undefined {
+    const core = this.#core;
+    if (slot.life === 'up' && slot.wakeAt !== undefined && slot.wakeAt <= core.now) {
+      slot.wakeAt = undefined;
+      const cause = core.events.emit('member-woken', nowOf(core), NO_EVENT, { member: slot.actor });
+      slot.inbox.push({ type: 'wake', cause });
+    }
+    const { ops, inbox } = slot;
+    if (inbox.length > 0) {
+      ops.push({ type: 'step', input: { now: memberTime(slot, core.now), wallOffset: slot.clock.offset, items: inbox } });
+      slot.inbox = [];
+    }
+    if (ops.length === 0) return undefined;
+    slot.ops = [];
+    return ops;
+  }
+
+  /** Takes the results of {@link Simulator.collect}'s work, one for each member in it, in any order. */
+  complete(results: readonly MemberResult[]): void {
+    const work = this.#awaiting;
+    assert(work !== undefined && results.length === work.length, () => `${results.length} results for ${work?.length ?? 'no'} members`);
+    this.#awaiting = undefined;
+    const core = this.#core;
+    const sorted = inOrderOf(work, results);
+    for (const result of sorted) {
+      for (const output of result.outputs) {
+        core.trace.append(output.trace, nowOf(core));
+        this.#note(result.actor, output);
+        core.listener.member?.(result.actor, output.trace);
+      }
+    }
+    for (const result of sorted) this.#send(result);
+    core.trace.append(core.events.take(), nowOf(core)); // clients hear of it in later instants
+  }
+
+  /** What everybody may know at once: identity, status, next event. */
+  #note(actor: number, output: StepOutput): void {
+    const slot = this.#core.slots[actor - 1];
+    if (slot === undefined) return;
+    const { status, cluster } = output;
+    const { slotById } = this.#core;
+    slot.nextEvent = output.nextEvent;
+    if (cluster !== undefined) slot.cluster = cluster;
+    if (status.id === NO_NODE) return; // it could not start: nobody knows what it is
+    noteBegun(slot);
+    if (output.database !== undefined && output.halt?.type !== 'start') noteDatabase(slot, output.database);
+    const before = slot.status?.id;
+    if (before !== undefined && before !== status.id && slotById.get(before) === slot) slotById.delete(before); // it began anew as another
+    slot.status = status;
+    if (slotById.get(status.id) !== slot) slotById.set(status.id, slot);
+  }
+
+  #send(result: MemberResult): void {
+    const core = this.#core;
+    const slot = core.slots[result.actor - 1];
+    if (slot === undefined) return;
+    for (const output of result.outputs) {
+      for (const message of output.messages) sendPeerMessage(core, slot, message);
+      for (const reply of output.replies) sendReply(core, slot, reply);
+      for (const save of output.saves) scheduleSave(core, slot, save);
+      slot.wakeAt = output.wakeAt === undefined ? undefined : Math.max(toGrid(worldTime(slot, output.wakeAt)), toGrid(core.now + 1));
+      if (output.halt !== undefined) haltMember(core, slot, output.halt);
+    }
+  }
+}

@@ -1,0 +1,150 @@
+/**
+ * Finds what a member is about to be asked. The instant that comes next is played on a copy of the world and of the
+ * member, so that its own step is known, and the run itself does not change.
+ */
+
+import type { ProgramRegistry } from '#terminal/program.ts';
+import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import { openEnvelope } from '#etcd/server/contract/envelope.ts';
+import type { InboxItem, MemberStatus, StepInput } from '#etcd/server/contract/step.ts';
+import type { ManualAction, QuestionKind } from '#base/manual-action.ts';
+import { DecodeError } from '#base/codec.ts';
+import { decodeEvent } from '#etcd/raft/codec/event-codec.ts';
+import type { RaftEvent } from '#etcd/raft/event.ts';
+import type { Message } from '#etcd/raft/message.ts';
+import { decodeMessage } from '#etcd/raft/codec/message-codec.ts';
+import { createEtcdHost } from '#sim/hosts/etcd-members.ts';
+import { ownStep, type OwnStep } from '#sim/takeover/own-step.ts';
+import { choicesFor, questionOf, type PropertyStatus } from '#sim/takeover/question.ts';
+import type { InFlightMessage } from '#sim/state/event-queue.ts';
+import type { MemberCheckpoint, RestoreInfo } from '#sim/state/member-host.ts';
+import { restoreInfo } from '#sim/simulator/checkpoint.ts';
+import { Simulator } from '#sim/simulator/simulator.ts';
+import { decodeTrace } from '#etcd/trace/event.ts';
+
+/** A decision that a member is about to take. */
+export interface PendingDecision {
+  /** The event that sent the message. */
+  readonly event: number;
+  /** Virtual µs at which the message arrives. */
+  readonly at: number;
+  readonly kind: QuestionKind;
+  readonly message: Message;
+  /** What the member is like when the message comes. */
+  readonly standing: PropertyStatus;
+  readonly choices: readonly ManualAction[];
+  /** What it does if nobody decides otherwise. */
+  readonly own: OwnStep;
+}
+
+interface Due {
+  readonly flight: InFlightMessage;
+  readonly message: Message | undefined;
+  /** Somebody has decided otherwise already. */
+  readonly isDecided: boolean;
+}
+
+/** What reaches a member from its peers in the next instant, in order. */
+function dueFor(sim: Simulator, actor: number): readonly Due[] {
+  const next = sim.nextStepAt();
+  if (next === undefined || sim.core.slots[actor - 1]?.life !== 'up') return [];
+  // Looked at before each instant, with many messages on their way: sorting is for those that are due.
+  const entries = sim.core.agenda.entries().filter(({ at, item }) => {
+    return at <= next && item.type === 'peer' && item.flight.to === actor && item.flight.lost === undefined;
+  });
+  const sorted = entries.length < 2 ? entries : [...entries].sort((a, b) => a.at - b.at || a.seq - b.seq);
+  return sorted.flatMap(({ item }) =>
+    item.type === 'peer' ? [{ flight: item.flight, message: read(item.message), isDecided: item.decision !== undefined }] : [],
+  );
+}
+
+/** Messages of members about other things than their log are not the core's. */
+function read(bytes: Uint8Array): Message | undefined {
+  try {
+    return decodeMessage(openEnvelope(bytes).message);
+  } catch (error) {
+    if (error instanceof DecodeError) return undefined;
+    throw error;
+  }
+}
+
+/** Messages that a member never has to decide about, whatever it is: most of those in a calm cluster. */
+const isRoutine = (message: Message | undefined, term: number): boolean =>
+  message === undefined || ((message.type === 'MsgHeartbeat' || message.type === 'MsgHeartbeatResp') && message.term === term);
+
+/**
+ * Whether {@link nextQuestion} has to be asked before the next instant is played.
+ * @param isAnswered whether somebody has said already what becomes of a message, by its event
+ */
+export function mayBeAsked(sim: Simulator, actor: number, isAnswered: (event: number) => boolean): boolean {
+  const term = sim.core.slots[actor - 1]?.status?.term ?? 0;
+  return dueFor(sim, actor).some(({ flight, message, isDecided }) => !isDecided && !isAnswered(flight.sent) && !isRoutine(message, term));
+}
+
+/**
+ * The first decision of a member in the next instant that is not answered yet.
+ * @param checkpoint the member as it is
+ */
+export function nextQuestion(
+  sim: Simulator,
+  programs: ProgramRegistry,
+  checkpoint: MemberCheckpoint,
+  isAnswered: (event: number) => boolean,
+): PendingDecision | undefined {
+  const { actor } = checkpoint;
+  const due = dueFor(sim, actor);
+  const copy = Simulator.restore({ spec: sim.spec(), programs }, sim.save());
+  const how = restoreInfo(copy, actor);
+  if (how === undefined || due.length === 0) return undefined;
+  const { at, work } = copy.collect();
+  const ops = work.find((each) => each.actor === actor)?.ops ?? [];
+  const [op] = ops;
+  // It is killed or started at this very instant: nobody decides anything then.
+  if (op?.type !== 'step' || ops.length > 1) return undefined;
+  const member = new MemberCopy(checkpoint, how, op.input, sim.core.slots[actor - 1]?.status);
+  for (const item of op.input.items) {
+    const place = item.type === 'peer' ? due[member.heard] : undefined;
+    const isOpen = place?.message !== undefined && !place.isDecided && !isAnswered(place.flight.sent);
+    const found = isOpen ? member.ask(item, place.message) : void member.take(item);
+    if (found !== undefined && place !== undefined) return { event: place.flight.sent, at, ...found };
+    if (member.hasEnded) return undefined;
+  }
+  return undefined;
+}
+
+/** A copy of a member, which takes the items of an instant one by one. */
+class MemberCopy {
+  readonly #actor: number;
+  readonly #input: StepInput;
+  readonly #host = createEtcdHost();
+  #status: MemberStatus | undefined;
+  /** Messages of peers that it has taken. */
+  heard = 0;
+  hasEnded = false;
+
+  constructor(checkpoint: MemberCheckpoint, how: RestoreInfo, input: StepInput, status: MemberStatus | undefined) {
+    this.#actor = checkpoint.actor;
+    this.#input = input;
+    this.#status = status;
+    this.#host.restore(checkpoint, how);
+  }
+
+  /** @returns what its Raft core tells of it */
+  take(item: InboxItem): readonly RaftEvent[] {
+    const { halt, status, trace } = this.#host.step(this.#actor, { ...this.#input, items: [item] });
+    this.hasEnded = halt !== undefined;
+    this.#status = status;
+    if (item.type === 'peer') this.heard++;
+    return decodeTrace(trace).flatMap((event) => (event.type === 'raft' ? [decodeEvent(event.event)] : []));
+  }
+
+  /** Takes a message, and says what was to be decided about it; undefined for nothing. */
+  ask(item: InboxItem, message: Message): Omit<PendingDecision, 'event' | 'at'> | undefined {
+    const raft = this.#host.inspect(this.#actor, { type: 'raft' }) as unknown as RaftAnswer; // the answer to that question
+    const standing = this.#status && { status: this.#status, raft };
+    const events = this.take(item);
+    const kind = standing && questionOf(message, standing);
+    const own = kind && ownStep(kind, message, standing, events);
+    return kind && own && { kind, message, standing, choices: choicesFor(kind, message, standing), own };
+  }
+}

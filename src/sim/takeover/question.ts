@@ -1,0 +1,128 @@
+/**
+ * Which decision a message asks a member for, and what it can do with it. Most messages ask for none: a heartbeat of
+ * the leader that it follows, an acknowledgement that is known already.
+ */
+
+import type { ManualAction, QuestionKind } from '#base/manual-action.ts';
+import type { RaftAnswer } from '#etcd/server/contract/inspection.ts';
+import type { MemberStatus } from '#etcd/server/contract/step.ts';
+import type { Message, MsgApp, MsgAppResp, MsgHeartbeat, MsgSnap, MsgVoteResp } from '#etcd/raft/message.ts';
+
+/** What a member knows of itself when the message comes. */
+export interface PropertyStatus {
+  readonly status: MemberStatus;
+  readonly raft: RaftAnswer;
+}
+
+/** The question, or undefined if there is none to decide. */
+export function questionOf(message: Message, standing: PropertyStatus): QuestionKind | undefined {
+  const { term, role, voters } = standing.status;
+  switch (message.type) {
+    case 'MsgVote':
+      return 'vote';
+    case 'MsgPreVote':
+      return 'pre-vote';
+    case 'MsgVoteResp':
+    case 'MsgPreVoteResp':
+      return ofVotes(message, standing.status);
+    case 'MsgApp':
+    case 'MsgHeartbeat':
+    case 'MsgSnap':
+      return ofLeader(message, standing.status);
+    case 'MsgAppResp':
+      if (message.term > term) return deposes(role) ? 'other-leader' : undefined;
+      return message.term === term && role === 'leader' ? ofAnswer(message, standing) : undefined;
+    case 'MsgHeartbeatResp':
+      return message.term > term && deposes(role) ? 'other-leader' : undefined;
+    case 'MsgProp':
+      return role === 'leader' && voters.length > 1 ? 'proposal' : undefined;
+    case 'MsgReadIndex':
+      return role === 'leader' && voters.length > 1 ? 'read' : undefined;
+    case 'MsgTimeoutNow':
+      return role === 'follower' && message.term === term ? 'timeout-now' : undefined;
+    default:
+      return undefined;
+  }
+}
+
+/** Whoever leads or is being elected has something to give up. */
+const deposes = (role: MemberStatus['role']): boolean => role === 'leader' || role === 'candidate';
+
+function ofVotes(message: MsgVoteResp, { role, term }: MemberStatus): QuestionKind | undefined {
+  if (message.type === 'MsgPreVoteResp')
+    return role === 'pre-candidate' && (!message.reject || message.term === term) ? 'votes' : undefined;
+  if (message.term > term) return deposes(role) ? 'other-leader' : undefined;
+  return role === 'candidate' && message.term === term ? 'votes' : undefined;
+}
+
+function ofLeader(message: MsgApp | MsgHeartbeat | MsgSnap, status: MemberStatus): QuestionKind | undefined {
+  const { role, term, commit, lastIndex, lastTerm } = status;
+  if (message.term < term) return 'old-leader';
+  if (deposes(role) && (message.term > term || role === 'candidate')) return 'other-leader';
+  if (role === 'leader' || message.type === 'MsgHeartbeat') return undefined;
+  if (message.type === 'MsgSnap') return message.snapshot.index > commit ? 'snapshot' : undefined;
+  const atEnd = message.index === lastIndex && message.logTerm === lastTerm;
+  // Without entries it only tells how far the log is committed, or asks whether it goes on here.
+  return message.entries.length === 0 && (atEnd || message.index <= commit) ? undefined : 'append';
+}
+
+function ofAnswer(message: MsgAppResp, { status, raft }: PropertyStatus): QuestionKind | undefined {
+  const peer = raft.progress.find(({ id }) => id === message.from);
+  if (peer === undefined) return undefined;
+  if (message.reject) return message.index > peer.match ? 'refused' : undefined;
+  return message.index > status.commit && message.index > peer.match ? 'commit' : undefined;
+}
+
+/** Indexes that are offered at most: as far as it is committed, and the furthest that others have. */
+const INDEXES_MAX = 4;
+
+/**
+ * Up to where somebody may think that the log is committed: where it is, and wherever some member's log is known to
+ * reach.
+ */
+function commitsFor(message: MsgAppResp, { status, raft }: PropertyStatus): readonly ManualAction[] {
+  const known = raft.progress.map(({ id, match }) => (id === message.from ? Math.max(match, message.index) : match));
+  const ends = [...new Set([...known, status.lastIndex])].filter((index) => index > status.commit).sort((a, b) => a - b);
+  return [status.commit, ...ends.slice(1 - INDEXES_MAX)].map((index) => ({ does: 'commit', index }));
+}
+
+/**
+ * What a member can do with the message, in the order in which it is offered. The right one is among them, wherever
+ * that is.
+ */
+export function choicesFor(kind: QuestionKind, message: Message, standing: PropertyStatus): readonly ManualAction[] {
+  const { lastIndex } = standing.status;
+  const plain = (...names: readonly ManualAction['does'][]): readonly ManualAction[] => names.map((does) => ({ does }));
+  switch (kind) {
+    case 'vote':
+    case 'pre-vote':
+      return plain('grant', 'refuse', 'ignore');
+    case 'votes':
+      return plain('lead', 'wait', 'step-down');
+    case 'append': {
+      // An entry without the one before it has no place.
+      const hasPlace = message.type !== 'MsgApp' || message.index <= lastIndex;
+      return hasPlace ? plain('append', 'refuse', 'acknowledge', 'ignore') : plain('refuse', 'acknowledge', 'ignore');
+    }
+    case 'old-leader':
+      return message.type === 'MsgSnap' ? plain('ignore', 'acknowledge') : plain('append', 'refuse', 'ignore');
+    case 'other-leader':
+      return plain('step-down', 'lead', 'ignore');
+    case 'commit':
+      return message.type === 'MsgAppResp' ? commitsFor(message, standing) : [];
+    case 'refused':
+      return plain('resend', 'count', 'ignore');
+    case 'snapshot':
+      return plain('append', 'acknowledge', 'ignore');
+    case 'read':
+      return plain('answer', 'ask', 'ignore');
+    case 'proposal': {
+      const count = message.type === 'MsgProp' ? message.entries.length : 0;
+      return [{ does: 'append' }, { does: 'commit', index: lastIndex + count }, { does: 'ignore' }];
+    }
+    case 'timeout-now':
+      return plain('campaign', 'ignore');
+  }
+}
+
+export const isSameDecision = (a: ManualAction, b: ManualAction): boolean => a.does === b.does && a.index === b.index;

@@ -1,0 +1,84 @@
+/** The stage: members, links, clients and what travels between them. A line drawn on it cuts the network. */
+
+import { useMemo, type JSX } from 'react';
+import type { ClientView } from '#protocol/frame.ts';
+import { clusterViewScene, type ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { strokePath } from '#web/features/cluster/drawing/stroke.ts';
+import { useMenu } from '#web/shared/menu/use-menu.ts';
+import { useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { ClusterViewClients } from '#web/features/cluster/ClusterViewClients.tsx';
+import { ClusterViewLinks } from '#web/features/cluster/ClusterViewLinks.tsx';
+import { ClusterViewMembers } from '#web/features/cluster/ClusterViewMembers.tsx';
+import { ClusterViewMessages } from '#web/features/cluster/ClusterViewMessages.tsx';
+import { useStroke, type Stroke } from '#web/features/cluster/use-stroke.ts';
+import { useIsToolbarHidden } from '#web/features/cluster/use-is-toolbar-hidden.ts';
+import type { Size } from '#web/shared/hooks/use-size.ts';
+
+/** The visitor stands at the edge of the stage before the first request, too. */
+const USER: ClientView = { name: 'you', frozen: false, activity: undefined, endpoint: undefined };
+
+/** The scene of the present frame at this size. */
+export function useClusterViewScene(size: Size): ClusterViewScene | undefined {
+  const members = useAppState((state) => state.frame?.members);
+  const clients = useAppState((state) => state.frame?.clients);
+  const links = useAppState((state) => state.frame?.links);
+  const partition = useAppState((state) => state.frame?.partition);
+  const bare = useIsToolbarHidden();
+  return useMemo(() => {
+    if (members === undefined || clients === undefined || links === undefined || partition === undefined || size.width === 0)
+      return undefined;
+    const present = clients.length === 0 ? [USER] : clients;
+    return clusterViewScene({ members, clients: present, links, partition }, size.width, size.height, { bare });
+  }, [members, clients, links, partition, size, bare]);
+}
+
+/** The line under the pen, and what it would do. */
+function StrokeLine({ stroke, width }: { readonly stroke: Stroke; readonly width: number }): JSX.Element {
+  const words = useMessages();
+  const { points, meaning } = stroke;
+  const at = points.at(-1) ?? { x: 0, y: 0 };
+  const text =
+    meaning.type === 'partition'
+      ? words.controls.stroke.cut(...meaning.sides)
+      : meaning.type === 'links'
+        ? meaning.links.map(({ from, to }) => `${from} – ${to}`).join(', ')
+        : words.controls.stroke.nothing;
+  const right = at.x > width - 260;
+  return (
+    <g className={`stroke stroke-${meaning.type}`}>
+      <path d={strokePath(points)} />
+      <text x={right ? at.x - 8 : at.x + 14} y={at.y - 14} textAnchor={right ? 'end' : 'start'}>
+        {text}
+      </text>
+    </g>
+  );
+}
+
+export function ClusterView({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
+  const words = useMessages();
+  const { ring } = scene;
+  const [stroke, handlers] = useStroke(scene);
+  const menu = useMenu({ type: 'stage' });
+  return (
+    <svg
+      className="cluster-view-drawing"
+      width={ring.width}
+      height={ring.height}
+      role="group"
+      aria-label={words.stage.ring}
+      onContextMenu={menu.onContextMenu}
+      {...handlers}
+    >
+      <defs>
+        <pattern id="frozen-hatch" width={8} height={8} patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+          <path className="hatch-line" d="M0 0V8" />
+        </pattern>
+      </defs>
+      <ClusterViewLinks scene={scene} />
+      <ClusterViewClients scene={scene} />
+      <ClusterViewMembers scene={scene} />
+      <ClusterViewMessages scene={scene} />
+      {stroke !== undefined && <StrokeLine stroke={stroke} width={ring.width} />}
+    </svg>
+  );
+}

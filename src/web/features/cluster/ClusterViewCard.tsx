@@ -1,0 +1,169 @@
+/** The card of the stage: the drawing, its tools and legend, and the card of the chosen member. */
+
+import { lazy, useEffect, useMemo, useRef, type JSX } from 'react';
+import { selectedMember } from '#protocol/selection.ts';
+import { LazyPart } from '#web/shared/components/ErrorBoundary.tsx';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
+import { Legend } from '#web/features/cluster/Legend.tsx';
+import { MemberCard } from '#web/features/member/MemberCard.tsx';
+import { fittingScale, leastClusterViewHeight, type RingLayout } from '#web/features/cluster/drawing/ring-layout.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { boxInWindow } from '#web/shared/hooks/pointer-place.ts';
+import { ClusterView, useClusterViewScene } from '#web/features/cluster/ClusterView.tsx';
+import { useIsToolbarHidden } from '#web/features/cluster/use-is-toolbar-hidden.ts';
+import { WhatHappened } from '#web/features/cluster/WhatHappened.tsx';
+import { useSize } from '#web/shared/hooks/use-size.ts';
+
+const SpaceTime = lazy(async () => ({ default: (await import('#web/features/space-time/SpaceTime.tsx')).SpaceTime }));
+const RingTable = lazy(async () => ({ default: (await import('#web/features/cluster/RingTable.tsx')).RingTable }));
+
+function Tools(): JSX.Element {
+  const words = useMessages();
+  const request = useAppState((state) => state.preferences.request);
+  const cut = useAppState((state) => (state.frame?.partition.length ?? 0) > 1 || (state.frame?.links.some((link) => link.cut) ?? false));
+  const several = useAppState((state) => (state.frame?.members.length ?? 0) > 1);
+  return (
+    <div className="cluster-view-tools" role="toolbar" aria-label={words.stage.title}>
+      <CommandButton id="request" className="button" aria-pressed={request} showsKey>
+        {words.actions.request}
+      </CommandButton>
+      {cut ? (
+        <CommandButton id="heal" className="button" showsKey>
+          {words.actions.heal}
+        </CommandButton>
+      ) : (
+        several && (
+          <CommandButton id="sides" className="button" showsKey>
+            {words.actions.cutNetwork}
+          </CommandButton>
+        )
+      )}
+      <CommandButton id="newCluster" className="button">
+        {words.header.newCluster}
+      </CommandButton>
+      <ClusterViewChoice />
+      <MoreButton />
+    </div>
+  );
+}
+
+/** Everything that can be done to what is selected, or to the cluster. */
+function MoreButton(): JSX.Element {
+  const words = useMessages();
+  const { openMenu } = useActions();
+  const selected = useAppState((state) => state.selected);
+  return (
+    <CommandButton
+      id="menu"
+      className="button"
+      showsKey
+      aria-haspopup="menu"
+      onClick={(event) => {
+        const box = boxInWindow(event.currentTarget);
+        openMenu(selected ?? { type: 'stage' }, box.left, box.bottom + 4);
+      }}
+    >
+      {words.controls.actions}
+    </CommandButton>
+  );
+}
+
+function ClusterViewChoice(): JSX.Element {
+  const words = useMessages();
+  const time = useAppState((state) => state.preferences.stage === 'time');
+  const ref = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    // On a phone the tools are one row that is pulled sideways: what is pressed is seen whole.
+    if (time) ref.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [time]);
+  return (
+    <CommandButton id="view" ref={ref} className="button" aria-pressed={time} showsKey>
+      {words.spaceTime.time}
+    </CommandButton>
+  );
+}
+
+function ChoosingBar({ chosen }: { readonly chosen: readonly string[] }): JSX.Element {
+  const words = useMessages();
+  const { cut, letGo } = useActions();
+  const count = useAppState((state) => state.frame?.members.length ?? 0);
+  return (
+    <div className="cluster-view-tools choosing" role="toolbar" aria-label={words.actions.cutNetwork}>
+      <span className="choosing-text" role="status">
+        {words.actions.chosen(chosen)}
+      </span>
+      <button type="button" className="button button-danger" disabled={chosen.length === 0 || chosen.length === count} onClick={cut}>
+        {words.actions.cutHere} <kbd aria-hidden>↵</kbd>
+      </button>
+      <button type="button" className="button" onClick={letGo}>
+        {words.actions.cancel}
+      </button>
+    </div>
+  );
+}
+
+/** Room for the legend beside the top member, and above it, px. */
+const LEGEND_ROOM = 470;
+const LEGEND_HEIGHT = 74;
+
+/** A flat stage has its top member where the legend would begin. */
+function hasLegend({ width, centre, ry, nodeRadius }: RingLayout): boolean {
+  return centre.y - ry - nodeRadius > LEGEND_HEIGHT || centre.x + 60 < width - LEGEND_ROOM;
+}
+
+/** By how much the stage is enlarged at most where it is scaled to its place: nobody scrolls there to see the ring. */
+const SCALE_MAX = { page: undefined, room: 2, embed: 1 } as const;
+
+/** The least height of the space-time diagram with two rows of tools, px. */
+const SPACE_TIME_HEIGHT = 218;
+
+export function ClusterViewCard(): JSX.Element {
+  const words = useMessages();
+  const bare = useIsToolbarHidden();
+  const [ref, place] = useSize<HTMLDivElement>();
+  const count = useAppState((state) => state.frame?.members.length ?? 0);
+  const most = useAppState((state) => SCALE_MAX[state.mode]);
+  const zoom = most === undefined ? 1 : fittingScale(count, place.width, place.height, most, { bare });
+  const size = useMemo(() => ({ width: Math.floor(place.width / zoom), height: Math.floor(place.height / zoom) }), [place, zoom]);
+  const scene = useClusterViewScene(size);
+  const selected = useAppState((state) => selectedMember(state.selected));
+  const choosing = useAppState((state) => state.choosing);
+  const detailed = useAppState((state) => state.preferences.rail && state.preferences.railTab === 'member');
+  const shape = scene?.members.find((each) => each.member.name === selected);
+  const wanted = useAppState(({ preferences }) => (preferences.table ? 'table' : preferences.stage));
+  // Sides are chosen on the ring.
+  const view = choosing === undefined ? wanted : 'ring';
+  const minHeight = Math.max(leastClusterViewHeight(count, size.width, { bare }), view === 'time' ? SPACE_TIME_HEIGHT : 0);
+  return (
+    <section
+      className={`card cluster-view-card${choosing === undefined ? '' : ' cluster-view-choosing'}${bare ? ' cluster-view-bare' : ''}`}
+      aria-label={words.stage.title}
+    >
+      {/* A bare stage keeps no room for tools. */}
+      {bare && choosing !== undefined ? <ChoosingBar chosen={choosing} /> : <WhatHappened />}
+      <div className="cluster-view-place" style={most === undefined ? { minHeight } : {}} ref={ref}>
+        <div className="cluster-view-area" style={{ zoom }}>
+          {scene === undefined && <p className="cluster-view-empty">{words.loading}</p>}
+          {scene !== undefined && view === 'ring' && <ClusterView scene={scene} />}
+          {scene !== undefined && view === 'table' && (
+            <LazyPart>
+              <RingTable />
+            </LazyPart>
+          )}
+          {scene !== undefined && view === 'time' && (
+            <LazyPart>
+              <SpaceTime size={size} />
+            </LazyPart>
+          )}
+          <div className="one-row cluster-view-top">
+            {choosing === undefined ? <Tools /> : !bare && <ChoosingBar chosen={choosing} />}
+            {scene !== undefined && view === 'ring' && hasLegend(scene.ring) && <Legend all={false} />}
+          </div>
+          {scene !== undefined && shape !== undefined && choosing === undefined && view === 'ring' && !detailed && (
+            <MemberCard shape={shape} scene={scene} />
+          )}
+        </div>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,75 @@
+/** Clients at the edge of the stage: the visitor's terminals and forms, and others by name. */
+
+import { memo, type JSX, type KeyboardEvent } from 'react';
+import type { ClientShape } from '#web/features/cluster/drawing/client-place.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { useMenu } from '#web/shared/menu/use-menu.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { usePointing } from '#web/shared/hooks/use-pointing.ts';
+import { clientName } from '#web/shared/text/client-name.ts';
+
+/** An activity as far as there is room for it. */
+const shortActivity = (activity: string, most: number): string => (activity.length > most ? `${activity.slice(0, most - 1)}…` : activity);
+/** A name keeps its end, which tells clients of one kind apart. */
+const shortName = (name: string, most: number): string => (name.length > most ? `${name.slice(0, most - 3)}…${name.slice(-2)}` : name);
+
+const Client = memo(function Client({ shape }: { readonly shape: ClientShape }): JSX.Element {
+  const words = useMessages();
+  const { select } = useActions();
+  const { client, place, label, link, characters, nameCharacters } = shape;
+  const selected = useAppState((state) => state.selected?.type === 'client' && state.selected.name === client.name);
+  const pointing = usePointing({ type: 'client', name: client.name });
+  const menu = useMenu({ type: 'client', name: client.name });
+  const name = clientName(client.name, words);
+  const choose = (): void => {
+    select(selected ? undefined : { type: 'client', name: client.name });
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (menu.openByKey(event) || (event.key !== 'Enter' && event.key !== ' ')) return;
+    event.preventDefault();
+    event.stopPropagation();
+    choose();
+  };
+  return (
+    <g className={client.frozen ? 'client client-frozen' : 'client'}>
+      {link !== undefined && <line className="client-link" x1={link[0].x} y1={link[0].y} x2={link[1].x} y2={link[1].y} />}
+      <g
+        role="button"
+        tabIndex={0}
+        data-hit="client"
+        aria-label={words.stage.clientLabel(name, client.activity)}
+        aria-pressed={selected}
+        className={`client-button${selected ? ' pressed' : ''}`}
+        onClick={choose}
+        onKeyDown={onKeyDown}
+        onContextMenu={menu.onContextMenu}
+        onPointerDown={menu.onPointerDown}
+        onPointerMove={menu.onPointerMove}
+        onPointerUp={menu.onPointerUp}
+        onPointerCancel={menu.onPointerCancel}
+        {...pointing}
+      >
+        <circle className="halo" cx={place.x} cy={place.y} r={20} />
+        <path className="client-mark" transform={`translate(${place.x} ${place.y})`} d="M0 -10L10 0L0 10L-10 0Z" />
+        <text className="client-name" x={label.x} y={label.y} textAnchor={label.anchor}>
+          {shortName(name, nameCharacters)}
+        </text>
+        {client.activity !== undefined && characters > 0 && (
+          <text className="client-activity" x={label.x} y={label.y + 17} textAnchor={label.anchor}>
+            {shortActivity(client.activity, characters)}
+          </text>
+        )}
+      </g>
+    </g>
+  );
+});
+
+export function ClusterViewClients({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
+  return (
+    <>
+      {scene.clients.map((shape) => (
+        <Client key={shape.client.name} shape={shape} />
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,78 @@
+/** What travels between members and clients. */
+
+import { useMemo, type JSX, type ReactNode } from 'react';
+import type { CrowdView, MessageView } from '#protocol/frame.ts';
+import { BundleDrawing, MessageDrawing, type Emphasis } from '#web/features/cluster/drawing/MessageDrawing.tsx';
+import { placeMessages } from '#web/features/cluster/drawing/message-place.ts';
+import type { ClusterViewScene } from '#web/features/cluster/drawing/cluster-view-scene.ts';
+import { distinctKeys } from '#web/features/space-time/drawing/distinct-keys.ts';
+import { useNow } from '#web/shared/hooks/use-now.ts';
+import { useActions, usePage, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { clientName } from '#web/shared/text/client-name.ts';
+import { usePointing } from '#web/shared/hooks/use-pointing.ts';
+
+const NO_MESSAGES: readonly MessageView[] = [];
+const NO_CROWD: readonly CrowdView[] = [];
+
+/** How messages stand to what is selected or pointed at. */
+function useEmphasis(): (id: number) => Emphasis {
+  const { causes, effects } = useAppState((state) => state.related);
+  const selected = useAppState((state) => (state.selected?.type === 'message' ? state.selected.id : undefined));
+  return (id) => (id === selected ? 'selected' : causes.has(id) ? 'cause' : effects.has(id) ? 'effect' : 'none');
+}
+
+/** What of a message can be pointed at, clicked and asked for its menu. */
+function MessageHit({ id, children }: { readonly id: number; readonly children: ReactNode }): JSX.Element {
+  const { select, openMenu } = useActions();
+  const pointing = usePointing({ type: 'message', id });
+  return (
+    <g
+      data-hit="message"
+      className="message-hit"
+      onClick={() => {
+        select({ type: 'message', id });
+      }}
+      onContextMenu={(event) => {
+        event.preventDefault();
+        event.stopPropagation();
+        openMenu({ type: 'message', id }, event.clientX, event.clientY);
+      }}
+      {...pointing}
+    >
+      {children}
+    </g>
+  );
+}
+
+export function ClusterViewMessages({ scene }: { readonly scene: ClusterViewScene }): JSX.Element {
+  const words = useMessages();
+  const messages = useAppState((state) => state.frame?.messages) ?? NO_MESSAGES;
+  const crowd = useAppState((state) => state.frame?.crowd) ?? NO_CROWD;
+  const { ticker } = usePage();
+  const now = useNow(messages.length > 0);
+  const emphasis = useEmphasis();
+  const seen = useMemo(() => ({ messages, crowd }), [messages, crowd]);
+  const { shapes, bundles } = placeMessages(scene, seen, now, { still: ticker.still() });
+  const keys = distinctKeys(shapes.map(({ message }) => message.id));
+  const label = (kind: MessageView['kind'], from: string, to: string): string =>
+    words.stage.message(words.kinds[kind], clientName(from, words), clientName(to, words));
+  return (
+    <g className="messages" aria-hidden>
+      {bundles.map((bundle) => (
+        <BundleDrawing
+          key={bundle.key}
+          bundle={bundle}
+          label={words.stage.bundle(bundle.count, clientName(bundle.from, words), clientName(bundle.to, words))}
+        />
+      ))}
+      {shapes.map((shape, at) => {
+        const { id, kind, from, to } = shape.message;
+        return (
+          <MessageHit key={keys[at]} id={id}>
+            <MessageDrawing shape={shape} label={label(kind, from, to)} emphasis={emphasis(id)} />
+          </MessageHit>
+        );
+      })}
+    </g>
+  );
+}

@@ -1,0 +1,75 @@
+import { describe, expect, it } from 'vitest';
+
+import type { RealCluster, RealMember, RealStatus } from '#protocol/remote.ts';
+import {
+  changesBetween,
+  EMPTY_TIMELINE,
+  SAMPLES_MAX,
+  withEarlier,
+  withSample,
+  type SampleHistory,
+} from '#web/features/remote/sample-history.ts';
+
+const status = (leader: string, term: number): RealStatus => ({
+  version: '3.5.16',
+  term,
+  leader,
+  index: 9,
+  applied: 9,
+  revision: 1,
+  dbSize: 1,
+  dbSizeInUse: 1,
+  quota: undefined,
+});
+const member = (id: string, told: RealStatus | undefined, alarms: readonly string[] = []): RealMember => ({
+  id,
+  name: `m${id}`,
+  isLearner: false,
+  clientUrls: [],
+  peerUrls: [],
+  status: told,
+  endpoints: [`http://127.0.0.1:${id}`],
+  alarms,
+});
+const cluster = (...members: readonly RealMember[]): RealCluster => ({ id: 'c', mayWrite: false, members, endpoints: [] });
+
+describe('what was seen of a real cluster', () => {
+  it('tells leaders, alarms, members and who does not answer', () => {
+    const before = cluster(member('1', status('1', 2)), member('2', status('1', 2), ['NOSPACE']));
+    const after = cluster(member('2', status('2', 3)), member('3', undefined));
+    expect(changesBetween(before, after)).toEqual([
+      { type: 'leader', member: 'm2', term: 3 },
+      { type: 'alarm-over', member: 'm2', alarm: 'NOSPACE' },
+      { type: 'joined', member: 'm3' },
+      { type: 'left', member: 'm1' },
+    ]);
+    expect(changesBetween(after, cluster(member('2', undefined), member('3', undefined)))).toEqual([
+      { type: 'no-leader', member: '' },
+      { type: 'silent', member: 'm2' },
+    ]);
+  });
+
+  it('says only that nobody answers where nobody does', () => {
+    const one = cluster(member('1', status('1', 2)));
+    expect(changesBetween(one, cluster()).map(({ type }) => type)).toEqual(['no-leader', 'silent']);
+    expect(changesBetween(cluster(), one).map(({ type }) => type)).toEqual(['leader']);
+  });
+
+  it('keeps so many samples, and the changes that were seen in them', () => {
+    let tape: SampleHistory = EMPTY_TIMELINE;
+    for (let at = 1; at <= SAMPLES_MAX + 5; at++)
+      tape = withSample(tape, { at, cluster: cluster(member('1', status('1', at < 4 ? 2 : 3))) });
+    expect([tape.samples.length, tape.samples[0]?.at, tape.changes]).toEqual([SAMPLES_MAX, 6, []]);
+    tape = withSample(tape, { at: 9e9, cluster: cluster(member('1', status('1', 4))) });
+    expect(tape.changes).toEqual([{ at: 9e9, change: { type: 'leader', member: 'm1', term: 4 } }]);
+  });
+
+  it('goes on after a reload, unless another cluster had the same addresses', () => {
+    const seen = (at: number, id: string, term: number) => ({ at, cluster: { ...cluster(member('1', status('1', term))), id } });
+    const now = withSample(EMPTY_TIMELINE, seen(9, 'c', 4));
+    const tape = withEarlier(now, [seen(1, 'other', 1), seen(2, 'c', 2), seen(3, '', 3), seen(9, 'c', 4)]);
+    expect(tape.samples.map(({ at }) => at)).toEqual([2, 3, 9]);
+    expect(tape.changes.map(({ at }) => at)).toEqual([3, 9]);
+    expect(withEarlier(now, [])).toEqual(now);
+  });
+});

@@ -1,0 +1,99 @@
+/**
+ * What was seen of a real cluster: a sample for each answer, and what is different from one to the next. Nothing is
+ * known of the time between two samples.
+ */
+
+import type { RealCluster, RealMember } from '#protocol/remote.ts';
+import { leaderOf, nameIn } from '#web/features/remote/real-frame.ts';
+
+export interface Sample {
+  /** Unix milliseconds. */
+  readonly at: number;
+  readonly cluster: RealCluster;
+}
+
+export type Change =
+  | { readonly type: 'leader'; readonly member: string; readonly term: number }
+  | { readonly type: 'no-leader' | 'silent' | 'answers' | 'joined' | 'left'; readonly member: string }
+  | { readonly type: 'alarm' | 'alarm-over'; readonly member: string; readonly alarm: string }
+  | { readonly type: 'version'; readonly member: string; readonly version: string };
+
+/** Seen first in the sample of this time. */
+export interface SeenChange {
+  readonly at: number;
+  readonly change: Change;
+}
+
+export interface SampleHistory {
+  /** Oldest first. */
+  readonly samples: readonly Sample[];
+  readonly changes: readonly SeenChange[];
+}
+
+/** Stores samples across reloads. */
+export interface SampleStore {
+  /** What was seen at the same addresses, oldest first. */
+  earlier(cluster: RealCluster): Promise<readonly Sample[]>;
+  keep(sample: Sample): Promise<void>;
+}
+
+export const EMPTY_TIMELINE: SampleHistory = { samples: [], changes: [] };
+
+/** Three hours, at one every two seconds; the oldest fall away. */
+export const SAMPLES_MAX = 5400;
+
+function changesOf(before: RealMember, after: RealMember, member: string): readonly Change[] {
+  const changes: Change[] = [];
+  if (before.status !== undefined && after.status === undefined) changes.push({ type: 'silent', member });
+  if (before.status === undefined && after.status !== undefined) changes.push({ type: 'answers', member });
+  if (before.status !== undefined && after.status !== undefined && before.status.version !== after.status.version)
+    changes.push({ type: 'version', member, version: after.status.version });
+  for (const alarm of after.alarms) if (!before.alarms.includes(alarm)) changes.push({ type: 'alarm', member, alarm });
+  for (const alarm of before.alarms) if (!after.alarms.includes(alarm)) changes.push({ type: 'alarm-over', member, alarm });
+  return changes;
+}
+
+/** What is different between two samples. Where nobody answered, only that is known. */
+export function changesBetween(before: RealCluster, after: RealCluster): readonly Change[] {
+  const changes: Change[] = [];
+  const [old, now] = [leaderOf(before), leaderOf(after)];
+  if (now !== undefined && (old?.id !== now.id || old.term !== now.term))
+    changes.push({ type: 'leader', member: now.name, term: now.term });
+  if (old !== undefined && now === undefined) changes.push({ type: 'no-leader', member: '' });
+  const areListed = before.members.length > 0 && after.members.length > 0;
+  for (const member of after.members) {
+    const earlier = before.members.find(({ id }) => id === member.id);
+    const name = nameIn(after, member);
+    if (earlier !== undefined) changes.push(...changesOf(earlier, member, name));
+    else if (areListed) changes.push({ type: 'joined', member: name });
+  }
+  for (const member of before.members) {
+    if (after.members.some(({ id }) => id === member.id)) continue;
+    const name = nameIn(before, member);
+    if (areListed) changes.push({ type: 'left', member: name });
+    else if (member.status !== undefined) changes.push({ type: 'silent', member: name });
+  }
+  return changes;
+}
+
+const changesFrom = (before: Sample, { at, cluster }: Sample): readonly SeenChange[] =>
+  changesBetween(before.cluster, cluster).map((change) => ({ at, change }));
+
+export function withSample({ samples, changes }: SampleHistory, sample: Sample): SampleHistory {
+  const last = samples.at(-1);
+  const kept = [...samples, sample].slice(-SAMPLES_MAX);
+  const since = kept[0]?.at ?? 0;
+  return { samples: kept, changes: [...changes.filter(({ at }) => at >= since), ...(last === undefined ? [] : changesFrom(last, sample))] };
+}
+
+/**
+ * Puts what was seen before the page was loaded in front. Where another cluster had the same addresses, nothing of that
+ * one.
+ */
+export function withEarlier({ samples }: SampleHistory, earlier: readonly Sample[]): SampleHistory {
+  const first = samples[0]?.at ?? Infinity;
+  const all = [...earlier.filter(({ at }) => at < first), ...samples].slice(-SAMPLES_MAX);
+  const id = all.findLast(({ cluster }) => cluster.id !== '')?.cluster.id;
+  const own = all.slice(all.findLastIndex(({ cluster }) => cluster.id !== '' && cluster.id !== id) + 1);
+  return { samples: own, changes: own.flatMap((sample, i) => (i === 0 ? [] : changesFrom(own[i - 1] ?? sample, sample))) };
+}

@@ -1,0 +1,103 @@
+/** How time goes: steps, run and pause, and the pace. */
+
+import type { JSX } from 'react';
+import type { PlaybackSpeed } from '#protocol/frame.ts';
+import { STEP_CHOICES } from '#web/store/saved/preferences.ts';
+import { stepOf } from '#web/store/state.ts';
+import { CommandButton } from '#web/shared/commands/CommandButton.tsx';
+import { RATES } from '#web/shared/commands/page-commands.ts';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+
+const speedValue = (pace: PlaybackSpeed): string => (pace.type === 'fixed' ? String(pace.rate) : pace.type);
+
+function speedOf(value: string): PlaybackSpeed {
+  if (value === 'adaptive' || value === 'fastest') return { type: value };
+  return { type: 'fixed', rate: Number(value) };
+}
+
+function Buttons(): JSX.Element {
+  const words = useMessages();
+  const playing = useAppState((state) => state.frame?.playing ?? false);
+  const ready = useAppState((state) => state.frame !== undefined);
+  const step = useAppState(stepOf);
+  const room = useAppState((state) => state.mode === 'room');
+  const { prefer } = useActions();
+  return (
+    <div className="transport-buttons">
+      <CommandButton id="stepBack" className="round" aria-label={words.transport.stepBack} disabled={!ready}>
+        <svg width={18} height={18} viewBox="-9 -9 18 18" aria-hidden>
+          <path d="M5.5 -6L-2.5 0L5.5 6ZM-3.5 -6H-6V6H-3.5Z" />
+        </svg>
+      </CommandButton>
+      <CommandButton
+        id="play"
+        className="round round-strong"
+        aria-label={playing ? words.transport.pause : words.transport.play}
+        disabled={!ready}
+      >
+        <svg width={18} height={18} viewBox="-9 -9 18 18" aria-hidden>
+          <path d={playing ? 'M-5 -6H-1.5V6H-5ZM1.5 -6H5V6H1.5Z' : 'M-4 -6.5L7 0L-4 6.5Z'} />
+        </svg>
+      </CommandButton>
+      <CommandButton id="step" className="round" aria-label={words.transport.step} disabled={!ready}>
+        <svg width={18} height={18} viewBox="-9 -9 18 18" aria-hidden>
+          <path d="M-5.5 -6L2.5 0L-5.5 6ZM3.5 -6H6V6H3.5Z" />
+        </svg>
+      </CommandButton>
+      <select
+        className="small-select"
+        aria-label={words.transport.stepSize}
+        value={step}
+        onChange={(event) => {
+          const chosen = STEP_CHOICES.find((each) => each === event.target.value) ?? 'event';
+          prefer(room ? { roomStep: chosen } : { step: chosen });
+        }}
+      >
+        {STEP_CHOICES.map((each) => (
+          <option key={each} value={each}>
+            {words.transport.stepSizes[each]}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+function SpeedChoice(): JSX.Element {
+  const words = useMessages();
+  const pace = useAppState((state) => state.frame?.pace);
+  const { setSpeed } = useActions();
+  const value = speedValue(pace ?? { type: 'adaptive' });
+  const known = value === 'adaptive' || value === 'fastest' || RATES.some((rate) => String(rate) === value);
+  return (
+    <label className="speed">
+      <span>{words.transport.pace}</span>
+      <select
+        className="small-select"
+        aria-label={words.transport.pace}
+        value={value}
+        onChange={(event) => {
+          setSpeed(speedOf(event.target.value));
+        }}
+      >
+        <option value="adaptive">{words.transport.adaptive}</option>
+        {RATES.map((rate) => (
+          <option key={rate} value={String(rate)}>
+            {words.transport.rate(rate)}
+          </option>
+        ))}
+        {!known && <option value={value}>{words.transport.rate(Number(value))}</option>}
+        <option value="fastest">{words.transport.fastest}</option>
+      </select>
+    </label>
+  );
+}
+
+export function PlaybackControls(): JSX.Element {
+  return (
+    <div className="transport">
+      <Buttons />
+      <SpeedChoice />
+    </div>
+  );
+}

@@ -1,0 +1,52 @@
+/** The tape: transport, pace, and the run so far. */
+
+import { useMemo, type JSX } from 'react';
+import { timelineStrip } from '#web/features/timeline/drawing/timeline-strip.ts';
+import { TimelineStripDrawing } from '#web/features/timeline/drawing/TimelineStripDrawing.tsx';
+import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { PastBar } from '#web/features/timeline/PastBar.tsx';
+import { Timeline } from '#web/features/timeline/Timeline.tsx';
+import { PlaybackControls } from '#web/features/timeline/PlaybackControls.tsx';
+import { useSize } from '#web/shared/hooks/use-size.ts';
+
+/** How finely the strip follows time, µs: it moves with the axis of the tape. */
+const STRIP_MICROS = 100_000;
+
+/** Bookmarks and branches below the tape, if there are any. */
+function Strip({ width }: { readonly width: number }): JSX.Element | undefined {
+  const words = useMessages();
+  const branches = useAppState((state) => state.branches);
+  const bookmarks = useAppState((state) => state.bookmarks);
+  const now = useAppState(({ frame }) => Math.floor((frame?.now ?? 0) / STRIP_MICROS) * STRIP_MICROS);
+  const head = useAppState(({ frame }) => Math.floor((frame?.head ?? 0) / STRIP_MICROS) * STRIP_MICROS);
+  const { seek, goToBranch } = useActions();
+  const strip = useMemo(
+    () => timelineStrip(branches, bookmarks, { now, head: Math.max(now, head), width }),
+    [branches, bookmarks, now, head, width],
+  );
+  if (strip.height === 0) return undefined;
+  return <TimelineStripDrawing strip={strip} words={words} onBookmark={seek} onBranch={goToBranch} />;
+}
+
+export function TimelineCard(): JSX.Element {
+  const words = useMessages();
+  const [ref, size] = useSize<HTMLDivElement>();
+  return (
+    <section className="card timeline-card" aria-label={words.transport.title}>
+      <PlaybackControls />
+      <div className="timeline-area">
+        <PastBar />
+        <div ref={ref}>
+          {size.width > 0 && (
+            <>
+              <Timeline width={size.width} />
+              <div className="timeline-strip-place">
+                <Strip width={size.width} />
+              </div>
+            </>
+          )}
+        </div>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,165 @@
+/** The tape as SVG. */
+
+import type { JSX } from 'react';
+import type { LocaleMessages } from '#web/i18n/en/messages.ts';
+import { bandWords } from '#web/features/timeline/drawing/band-words.ts';
+import type { DecidedScene } from '#web/features/timeline/drawing/decided-scene.ts';
+import type { LitInstant, TimelineScene } from '#web/features/timeline/drawing/timeline-scene.ts';
+import { termClass } from '#web/shared/drawing/term-color.ts';
+
+/** Rows of the tape, px: words of the marks, the bands, the axis. */
+export const TIMELINE = { labels: 18, band: 34, axis: 22, height: 76 } as const;
+/** Where lines over the bands have their top and their bottom, px: a line at either end is still whole. */
+export const TIMELINE_ROWS = [TIMELINE.labels + 1, TIMELINE.labels + TIMELINE.band - 1] as const;
+
+/** Room for the words of what is forgotten, px. */
+const PAST_WORDS = 190;
+
+/**
+ * How likely an outcome was from each instant. Each line has an edge of the card's colour, to be seen over every term.
+ */
+function DecidedLines({ scene: { lines, steps } }: { readonly scene: DecidedScene }): JSX.Element {
+  return (
+    <g className="timeline-decided">
+      {lines.map(({ line, path }) => (
+        <g key={line}>
+          <path className="decided-edge" d={path} />
+          <path className={`decided-line decided-${line}`} d={path} />
+        </g>
+      ))}
+      {steps.map(({ at, x, y }) => (
+        <circle key={at} cx={x} cy={y} r={4} />
+      ))}
+    </g>
+  );
+}
+
+const NOTHING_LIT: readonly LitInstant[] = [];
+
+/**
+ * @param time the instant, as the playhead's label says it;
+ * @param lit causes and effects of what is pointed at or selected;
+ * @param decided how likely an outcome was
+ */
+export function TimelineDrawing({
+  scene,
+  words,
+  time,
+  lit = NOTHING_LIT,
+  decided,
+}: {
+  readonly scene: TimelineScene;
+  readonly words: LocaleMessages;
+  readonly time: string;
+  readonly lit?: readonly LitInstant[];
+  readonly decided?: DecidedScene | undefined;
+}): JSX.Element {
+  const end = TIMELINE.labels + TIMELINE.band;
+  return (
+    <svg
+      className="timeline-drawing"
+      width={scene.width}
+      height={TIMELINE.height}
+      role="img"
+      aria-label={`${words.transport.timeline}: ${time}`}
+    >
+      {scene.ticks.map((tick) => (
+        <g key={tick.label} className="timeline-tick" transform={`translate(${tick.x} ${end})`}>
+          <path d="M0 0V5" />
+          <text y={18} className={tick.x < 12 ? 'timeline-first' : undefined}>
+            {tick.label}
+          </text>
+        </g>
+      ))}
+      <path className="timeline-base" d={`M0 ${end}H${scene.width}`} />
+      {scene.bands.map((band) => (
+        <g key={band.term} className={`band ${termClass(band.term)}`} transform={`translate(${band.x} ${TIMELINE.labels})`}>
+          <rect className="band-waiting" width={band.width} height={TIMELINE.band} />
+          {band.leaderX !== undefined && (
+            <rect
+              className="band-led"
+              x={band.leaderX - band.x}
+              width={Math.max(0, (band.leaderEnd ?? band.x + band.width) - band.leaderX)}
+              height={TIMELINE.band}
+            />
+          )}
+        </g>
+      ))}
+      {scene.marks.map(({ mark, x, label, minor, later }) => (
+        <g
+          key={`${mark.at}.${mark.kind}.${mark.label}`}
+          className={`timeline-mark mark-${mark.kind}${later ? ' timeline-later' : ''}`}
+          transform={`translate(${x} 0)`}
+        >
+          <title>{`${words.transport.marks[mark.kind]} ${mark.label}`}</title>
+          <path d={minor ? `M0 ${TIMELINE.labels - 3}v5` : `M0 ${label === undefined ? 14 : 2}V${end}`} />
+          {label !== undefined && (
+            <text x={label === 'left' ? -5 : 5} y={12} textAnchor={label === 'left' ? 'end' : 'start'}>
+              {words.transport.marks[mark.kind]}
+            </text>
+          )}
+        </g>
+      ))}
+      {decided !== undefined && <DecidedLines scene={decided} />}
+      {scene.bands.map((band) => {
+        const { x, y, text } = bandWords(
+          band,
+          scene,
+          words,
+          (decided?.lines ?? []).map(({ points }) => points),
+          TIMELINE.labels,
+        );
+        return (
+          <g key={band.term} className={`band ${termClass(band.term)}`} transform={`translate(${band.x} ${TIMELINE.labels})`}>
+            <text x={x} y={y}>
+              {text}
+            </text>
+          </g>
+        );
+      })}
+      {scene.commands.map((command, at) => (
+        <path
+          key={`${command.x}.${at}`}
+          className={command.later ? 'timeline-command timeline-later' : 'timeline-command'}
+          d={`M${command.x} ${end - 13}l5 5l-5 5l-5 -5Z`}
+        >
+          <title>{command.label}</title>
+        </path>
+      ))}
+      {scene.head > scene.playhead && (
+        <rect
+          className="timeline-future"
+          x={scene.playhead}
+          y={TIMELINE.labels}
+          width={scene.head - scene.playhead}
+          height={TIMELINE.band}
+        />
+      )}
+      {scene.since !== undefined && (
+        <g className="timeline-forgotten">
+          <title>{words.transport.forgottenExplained}</title>
+          <rect y={TIMELINE.labels} width={scene.since} height={TIMELINE.band} />
+          <path d={`M${scene.since} ${TIMELINE.labels - 4}V${end}`} />
+          <text
+            x={scene.since > PAST_WORDS ? scene.since - 6 : scene.since + 6}
+            y={end - 8}
+            textAnchor={scene.since > PAST_WORDS ? 'end' : 'start'}
+          >
+            {words.transport.forgotten}
+          </text>
+        </g>
+      )}
+      {lit.map(({ x, side }) => (
+        <path
+          key={`${side}.${x}`}
+          className={`timeline-lit tape-${side}`}
+          d={side === 'cause' ? `M${x} ${end}l-4 7h8Z` : `M${x} ${end}v8`}
+        />
+      ))}
+      <g className="playhead" transform={`translate(${scene.playhead} 0)`}>
+        <path d={`M0 6V${end}`} />
+        <circle cy={6} r={4.5} />
+      </g>
+    </svg>
+  );
+}
